@@ -1,5 +1,14 @@
 package io.concord.cache;
 
+import java.util.concurrent.CompletionStage;
+import io.concord.core.model.Key;
+import io.concord.cache.store.ResultStore.EntrySlot;
+import java.util.HashMap;
+import io.concord.cache.shared.SharedSlot;
+import io.concord.cache.operation.CacheEntries;
+import java.util.Map;
+import io.concord.cache.operation.Integration;
+import java.lang.reflect.Type;
 import io.concord.cache.setup.ExpiryRules;
 import io.concord.settings.CacheSetting;
 import io.concord.cache.internal.Availability;
@@ -7,8 +16,6 @@ import io.concord.cache.local.LocalCaches;
 import io.concord.cache.local.LocalEntries;
 import io.concord.cache.local.LocalSearch;
 import io.concord.cache.local.Subscription;
-import io.concord.cache.operation.CacheWiring;
-import io.concord.cache.operation.Call;
 import io.concord.cache.operation.ClusterEntries;
 import io.concord.cache.operation.NearReads;
 import io.concord.cache.setup.SetupResolver;
@@ -29,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 /** Assembles the engine for one cache. Each adapter gets its own {@link CachedResults}; those with local values share them. Thread-safe. */
 public final class CacheEngine {
     private final ConcordCache<?, ?> cache;
-    private final CacheWiring<?, ?> wiring;
+    private final CacheEntries<?, ?> entries;
     private final SetupResolver settings;
     private final LocalCaches localCaches;
     private final EvictionRetries evictionRetries;
@@ -39,44 +46,63 @@ public final class CacheEngine {
     /** The caches of a manager share the last three arguments. */
     public CacheEngine(
             ConcordCache<?, ?> cache,
-            CacheWiring<?, ?> wiring,
+            CacheEntries<?, ?> entries,
             SetupResolver settings,
             LocalCaches localCaches,
             EvictionRetries evictionRetries,
             Availability.Connection waits) {
         this.cache = cache;
-        this.wiring = wiring;
+        this.entries = entries;
         this.settings = settings;
         this.localCaches = localCaches;
         this.evictionRetries = evictionRetries;
         this.waits = waits;
     }
 
-    /** Returns the entrance for one adapter. The steps of {@code background} must run on the threads of the manager. */
-    public CachedResults results(ResultPolicy policy, Call<Object, Object> background, NearReads<Object> copies) {
-        return results(policy, background, copies, settings.ofLocalValues().expiry());
+    /** Returns the entrance for one adapter. */
+    public CachedResults results(ResultPolicy policy, Integration integration, NearReads<Object> copies) {
+        return results(policy, integration, copies, settings.ofLocalValues().expiry());
     }
 
     /** Returns the entrance for an adapter that may apply the expiry of local values itself. */
     public CachedResults results(
-            ResultPolicy policy, Call<Object, Object> background, NearReads<Object> copies, ExpiryRules expiry) {
+            ResultPolicy policy, Integration integration, NearReads<Object> copies, ExpiryRules expiry) {
  var setup = settings.ofLocalValues();
         var cluster = new ClusterEntries(
-                cache, background, policy.keyPrefix(), localCaches.stamps(), setup.keepsEntries());
+                cache, integration, policy.keyPrefix(), localCaches.stamps(), setup.keepsEntries());
         var local = localEntries(cluster, settings.mode(policy), expiry);
         var state = new ResultState(
                 local == null ? cluster : local, policy, evictionRetries, waits, EnumSet.allOf(Safeguard.class));
         state.availability.followLease(localCaches::isLeased);
         if (local == null) {
             settings.noteShared();
-            wiring.store().opening().endDelay();
+            entries.store().opening().endDelay();
         } else {
             cluster.activity().answerWith(new LocalSearch(local, cluster.activity())::answer);
             local.deliverFrom(state);
         }
         var values = new ValueSwitch(new SharedValues(cluster, copies, state), local, state);
-        var parts = new Results.Parts(new ResultParts(cluster, local, state), values, new SharedLoads(state), setup);
+        var parts = new Results.Parts(new ResultParts(cluster, local, state), values, new Loads(state), setup);
         return new Results(parts, policy, false);
+    }
+
+    /** Reads shared entries that the adapter has named, and loads the missing ones. */
+    public interface EntryLoads {
+        <K, V> CompletionStage<Map<K, V>> getAll(Map<K, Key> names, @Nullable Type resultType, BulkRead<K, V> read);
+    }
+
+    /** Returns the entrance for an adapter that sends its changes itself. The integration must have no loader. */
+    public EntryLoads entryLoads(ResultPolicy policy, Integration integration) {
+        var cluster = new ClusterEntries(cache, integration, "", localCaches.stamps(), false);
+        var loads = new Loads(new ResultState(cluster, policy, evictionRetries));
+        return new EntryLoads() {
+            @Override
+            public <K, V> CompletionStage<Map<K, V>> getAll(Map<K, Key> names, @Nullable Type resultType, BulkRead<K, V> read) {
+                var slots = new HashMap<K, EntrySlot>();
+                names.forEach((key, name) -> slots.put(key, new SharedSlot(cluster, key, name, read.caller(), resultType, false)));
+                return loads.getAll(slots, read);
+            }
+        };
     }
 
     private @Nullable LocalEntries localEntries(ClusterEntries cluster, ResultMode mode, ExpiryRules expiry) {
@@ -106,9 +132,9 @@ public final class CacheEngine {
         var made = subscription;
         if (made == null) {
             made = new Subscription(
-                    localCaches, wiring.store().namespace(), wiring.store().opening(), settings.ofLocalValues());
-            wiring.statistics().countEvictionsBy(made.cache()::evictions);
-            made.cache().countIn(wiring.statistics().activity());
+                    localCaches, entries.store().namespace(), entries.store().opening(), settings.ofLocalValues());
+            entries.statistics().countEvictionsBy(made.cache()::evictions);
+            made.cache().countIn(entries.statistics().activity());
             subscription = made;
         }
         return made;
@@ -117,11 +143,11 @@ public final class CacheEngine {
     /** Returns the counters of the local values, or those of the near cache if there are none. */
     public NearCacheStatistics statistics() {
         var made = subscription;
-        return made == null ? wiring.store().near() : made.cache();
+        return made == null ? entries.store().near() : made.cache();
     }
 
     public void reportTo(Reporter reporter) {
-        reporter.add(wiring.store().namespace(), wiring.statistics().activity(), this::status);
+        reporter.add(entries.store().namespace(), entries.statistics().activity(), this::status);
     }
 
     private Reporter.Status status() {

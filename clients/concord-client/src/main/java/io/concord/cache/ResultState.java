@@ -170,15 +170,21 @@ public final class ResultState implements OwnWrites {
         var ended = track(entry, started).handle((filled, failure) -> {
             if (failure == null || Stages.isOutage(failure)) {
                 unstored.remove(entry);
-            } else if (unstored.add(entry) && unstored.size() > UNSTORED_MAX) {
-                unstored.clear();
-            }
+            } else {
+ noteUnstored(entry);
+ }
             if (failure != null) {
                 notStored(failure);
             }
             return failure == null ? filled : FillResult.NOTHING;
         });
         return availability.limit(ended, FillResult.NOTHING);
+    }
+
+    void noteUnstored(Scope entry) {
+        if (unstored.add(entry) && unstored.size() > UNSTORED_MAX) {
+            unstored.clear();
+        }
     }
 
     /**

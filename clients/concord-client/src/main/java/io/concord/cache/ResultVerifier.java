@@ -55,7 +55,7 @@ final class ResultVerifier implements HitVerifier {
         this.slots = slots;
         this.cache = parts.cluster().name();
         this.isPrivate = isPrivate;
-        this.clock = parts.cluster().background().wiring().store().connection()::nanoTime;
+        this.clock = parts.cluster().entries().store().connection()::nanoTime;
     }
 
     @Override

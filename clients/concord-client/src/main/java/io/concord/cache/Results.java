@@ -1,5 +1,9 @@
 package io.concord.cache;
 
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.LinkedHashSet;
 import io.concord.cache.internal.Availability;
 import io.concord.cache.internal.CommitSteps;
 import io.concord.cache.internal.DatabaseSession;
@@ -41,7 +45,7 @@ import org.jspecify.annotations.Nullable;
 /** The entrance of the engine for one cache: answers a hit from memory, passes all other calls to {@link ResultCall}, and lets threads wait. */
 // Justification: the stages complete with null for a miss.
 @SuppressWarnings("NullAway")
-final class Results implements CachedResults, ResultParts.Source, LocalHits.Source, LeaseWait, CommitSteps {
+final class Results implements CachedResults, ResultParts.Source, LocalHits.Source, LeaseWait, CommitSteps, BulkRead.Source {
     private static final Object ABSENT = new Object();
 
     private final Parts cache;
@@ -51,7 +55,7 @@ final class Results implements CachedResults, ResultParts.Source, LocalHits.Sour
     private final boolean hasDirectPuts;
 
     /** The parts that all views of a cache share. */
-    record Parts(ResultParts stores, ValueSwitch values, SharedLoads loads, CacheSetup setup) {}
+    record Parts(ResultParts stores, ValueSwitch values, Loads loads, CacheSetup setup) {}
 
     Results(Parts cache, CallContext call, boolean hasDirectPuts) {
         this.cache = cache;
@@ -76,7 +80,7 @@ final class Results implements CachedResults, ResultParts.Source, LocalHits.Sour
     }
 
     private Caller steps() {
-        return entries().background().where();
+        return entries().steps();
     }
 
     @Override
@@ -221,6 +225,29 @@ final class Results implements CachedResults, ResultParts.Source, LocalHits.Sour
     }
 
     @Override
+    public <K, V> Map<K, V> getAll(Set<K> keys, Function<Set<K>, Map<K, V>> loader) {
+        var caller = new CallerThread(steps());
+        var slots = new LinkedHashMap<K, EntrySlot>();
+        var values = values();
+        keys.forEach(key -> Optional.ofNullable(readable(values, key, caller)).ifPresent(slot -> slots.put(key, slot)));
+        var found = new HashMap<K, V>();
+        var uncached = new LinkedHashSet<>(keys);
+        try {
+            found.putAll(caller.await(cache.loads().getAll(slots, new BulkRead<>(loader, caller, true, misses -> {}))));
+            uncached.removeAll(slots.keySet());
+        } catch (ConcordCacheException e) {
+            if (caller.isWaiting() || !policy().isMiss(e)) {
+                throw e;
+            }
+        }
+        if (!uncached.isEmpty()) {
+            found.putAll(loader.apply(uncached));
+            found.keySet().retainAll(keys);
+        }
+        return found;
+    }
+
+    @Override
     public CompletionStage<@Nullable Object> getAsync(Object key) {
         var hit = readFromMemory(key, null);
         return hit != null ? CompletableFuture.completedFuture(hit) : read(key, steps());
@@ -249,7 +276,7 @@ final class Results implements CachedResults, ResultParts.Source, LocalHits.Sour
         }
         return slot == null
                 ? CompletableFuture.completedFuture(loader).thenComposeAsync(Supplier::get, caller)
-                : cache.loads().readOrLoad(call, slot, loader);
+                : cache.loads().get(call, slot, loader);
     }
 
     /** Returns null if the key cannot be stored and that counts as a miss. */

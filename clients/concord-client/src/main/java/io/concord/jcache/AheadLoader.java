@@ -1,8 +1,8 @@
 package io.concord.jcache;
 
-import io.concord.cache.operation.CacheWiring;
-import io.concord.cache.operation.Call;
-import io.concord.cache.operation.Preloads;
+import io.concord.jcache.operation.CacheWiring;
+import io.concord.jcache.operation.Call;
+import io.concord.jcache.operation.Preloads;
 import io.concord.cache.store.CallerThread;
 import java.util.HashSet;
 import java.util.Set;

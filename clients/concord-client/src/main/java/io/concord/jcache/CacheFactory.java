@@ -1,5 +1,7 @@
 package io.concord.jcache;
 
+import io.concord.cache.internal.DirectMisses;
+import io.concord.cache.operation.CacheEntries;
 import javax.cache.expiry.ExpiryPolicy;
 import io.concord.cache.setup.SetupResolver;
 import java.util.Objects;
@@ -12,14 +14,14 @@ import io.concord.cache.near.Borrower;
 import io.concord.cache.near.NearCache;
 import io.concord.cache.near.NearLimits;
 import io.concord.cache.operation.Arguments;
-import io.concord.cache.operation.CacheWiring;
+import io.concord.jcache.operation.CacheWiring;
 import io.concord.cache.operation.EntryStore;
-import io.concord.cache.operation.KeyLanes;
+import io.concord.jcache.operation.KeyLanes;
 import io.concord.cache.operation.NamespaceOpening;
 import io.concord.cache.operation.NearReads;
-import io.concord.cache.operation.OperationState;
-import io.concord.cache.operation.ReadThrough;
-import io.concord.cache.operation.WriteThrough;
+import io.concord.jcache.operation.OperationState;
+import io.concord.jcache.operation.ReadThrough;
+import io.concord.jcache.operation.WriteThrough;
 import io.concord.cache.setup.CacheSetup;
 import io.concord.core.model.InvalidValueException;
 import io.concord.core.model.Namespace;
@@ -63,17 +65,15 @@ record CacheFactory(
         var watch = new SharedWatch(observer -> environment.connection().watch(namespace, observer), threads.timer());
         var store = store(namespace, configuration, setup, near(namespace, setup, watch));
         var listeners = new Listeners<K, V>(store.opening(), threads.steps());
-        var wiring = new CacheWiring<K, V>(
+        var entries = new CacheEntries<K, V>(
                 new Arguments<>(configuration.keyType(), configuration.valueType()),
                 store,
                 () -> settings.ofSharedValues().expiry(),
-                loader,
-                writer,
-                lanes,
                 beans.statistics(),
                 listeners::delivered,
                 environment.timeout(),
-                new OperationState());
+                new DirectMisses());
+ var wiring = new CacheWiring<>(entries, loader, writer, lanes, new OperationState());
         
         var ahead = new AheadLoader<>(wiring, threads.loads(), threads.steps());
         var cache = new ClusteredCache<>(
@@ -83,7 +83,7 @@ record CacheFactory(
                         configuration,
                         settings,
                         wiring,
-                        new NearReads<>(wiring, setup.get(CacheSetting.SHARE_VALUES)),
+                        new NearReads<>(entries, setup.get(CacheSetting.SHARE_VALUES)),
                         ahead,
                         listeners,
                         beans,

@@ -1,8 +1,8 @@
 package io.concord.jcache;
 
 import io.concord.cache.operation.EntryStore;
-import io.concord.cache.operation.PlainEntry;
-import io.concord.cache.operation.Reads;
+import io.concord.jcache.operation.PlainEntry;
+import io.concord.jcache.operation.Reads;
 import io.concord.core.model.Key;
 import io.concord.core.model.KeyRange;
 import java.util.ArrayDeque;

@@ -1,16 +1,18 @@
 package io.concord.jcache;
 
+import io.concord.jcache.operation.JCacheIntegration;
+import io.concord.jcache.operation.ReadThroughPolicy;
 import io.concord.jcache.api.EffectiveSetting;
 import io.concord.settings.SettingLayer;
 import io.concord.cache.internal.FrameworkSettings;
 import io.concord.settings.CacheSetting;
 import io.concord.cache.CacheEngine;
-import io.concord.cache.operation.Call;
-import io.concord.cache.operation.Conditions;
+import io.concord.jcache.operation.Call;
+import io.concord.jcache.operation.Conditions;
 import io.concord.cache.operation.EntryState;
-import io.concord.cache.operation.Reads;
-import io.concord.cache.operation.Removals;
-import io.concord.cache.operation.Writes;
+import io.concord.jcache.operation.Reads;
+import io.concord.jcache.operation.Removals;
+import io.concord.jcache.operation.Writes;
 import io.concord.cache.statistics.Reporter;
 import io.concord.core.model.KeyRange;
 import io.concord.core.model.Tags;
@@ -48,7 +50,11 @@ sealed class ClusteredCache<K, V> extends SynchronousCache<K, V> implements Conc
         super(open);
         this.manager = manager;
         this.engine = new CacheEngine(
-                this, open.wiring(), open.settings(), manager.localCaches, manager.evictionRetries, manager.waits);
+                this, open.wiring().entries(), open.settings(), manager.localCaches, manager.evictionRetries, manager.waits);
+        var wiring = open.wiring();
+        if (wiring.readsThrough()) {
+            wiring.state().loadWith(engine.entryLoads(new ReadThroughPolicy(wiring.store().namespace()), JCacheIntegration.of(wiring.withoutIntegration(), open.steps())));
+        }
     }
 
     /** Takes the place of a cache that has not been returned to its creator yet. */
@@ -328,7 +334,7 @@ sealed class ClusteredCache<K, V> extends SynchronousCache<K, V> implements Conc
     public CachedResults results(ResultPolicy policy) {
         open.lifeCycle().requireOpen();
         var untyped = (OpenCache<Object, Object>) open;
-        var results = engine.results(policy, new Call<>(untyped.wiring(), open.steps()::execute), untyped.local());
+        var results = engine.results(policy, JCacheIntegration.of(open.wiring(), open.steps()), untyped.local());
         if (open.settings().lacksChoice()) {
             manager.suggestPreset(getName());
         }

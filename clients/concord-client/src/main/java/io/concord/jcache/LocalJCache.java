@@ -1,6 +1,6 @@
 package io.concord.jcache;
 
-import io.concord.cache.operation.Call;
+import io.concord.jcache.operation.Call;
 import io.concord.jcache.api.Eviction;
 import io.concord.jcache.event.CacheListeners;
 import io.concord.jcache.local.LocalInvocations;

@@ -1,10 +1,10 @@
 package io.concord.jcache;
 
-import io.concord.cache.operation.Call;
-import io.concord.cache.operation.Conditions;
-import io.concord.cache.operation.Reads;
-import io.concord.cache.operation.Removals;
-import io.concord.cache.operation.Writes;
+import io.concord.jcache.operation.Call;
+import io.concord.jcache.operation.Conditions;
+import io.concord.jcache.operation.Reads;
+import io.concord.jcache.operation.Removals;
+import io.concord.jcache.operation.Writes;
 import io.concord.cache.store.CallerThread;
 import io.concord.core.model.KeyRange;
 import io.concord.core.model.Tags;

@@ -199,19 +199,19 @@ class ChangeSetTest {
     private static final class Chain {
         private final SimulatedCluster cluster;
         private final SimulatedCluster.Link reading;
-        private final SharedLoads reader;
+        private final Loads reader;
         private final int length;
         private String row = "old";
 
         Chain(int seed, int length) {
             this.cluster = new SimulatedCluster(seed);
             this.reading = cluster.new Link();
-            this.reader = new SharedLoads(stateOf(reading));
+            this.reader = new Loads(stateOf(reading));
             this.length = length;
         }
 
         private CompletionStage<Object> read(int key) {
-            return reader.readOrLoad(
+            return reader.get(
                     new CallContext() {},
                     reading.slot(key),
                     () -> key == 0 ? CompletableFuture.completedFuture(row) : read(key - 1));

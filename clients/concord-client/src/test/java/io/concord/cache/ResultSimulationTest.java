@@ -141,10 +141,10 @@ class ResultSimulationTest {
     void reads_and_their_fills_wait_for_half_a_second_but_the_next_eviction_still_waits() {
         var instance = new CutOff(OnUnavailable.MISS);
         var slot = instance.link.slot(1);
-        var loads = new SharedLoads(instance.state);
+        var loads = new Loads(instance.state);
 
         instance.callAt(0, () -> instance.call.read(slot).thenCompose(missed -> instance.call.fill(slot, "tea", 1)));
-        instance.callAt(100, () -> loads.readOrLoad(instance, slot, () -> CompletableFuture.completedFuture("tea")));
+        instance.callAt(100, () -> loads.get(instance, slot, () -> CompletableFuture.completedFuture("tea")));
         instance.callAt(1_000, () -> instance.call.evict(slot));
         cluster.run();
 
@@ -179,14 +179,14 @@ class ResultSimulationTest {
     void a_loader_that_hangs_delays_others_for_a_bounded_time(boolean sameInstance, long millis) {
         var link = cluster.new Link();
         ResultPolicy policy = failure -> {};
-        var hung = new SharedLoads(new ResultState(link, policy, new EvictionRetries()));
-        var other = sameInstance ? hung : new SharedLoads(new ResultState(link, policy, new EvictionRetries()));
+        var hung = new Loads(new ResultState(link, policy, new EvictionRetries()));
+        var other = sameInstance ? hung : new Loads(new ResultState(link, policy, new EvictionRetries()));
         var returnedAt = new AtomicLong();
 
-        hung.readOrLoad(policy, link.slot(1), CompletableFuture::new);
+        hung.get(policy, link.slot(1), CompletableFuture::new);
         cluster.in(
                 100,
-                () -> other.readOrLoad(policy, link.slot(1), () -> CompletableFuture.completedFuture("tea"))
+                () -> other.get(policy, link.slot(1), () -> CompletableFuture.completedFuture("tea"))
                         .thenRun(() -> returnedAt.set(cluster.millis())));
         cluster.run();
 

@@ -262,7 +262,8 @@ final class SimulatedCluster {
             }
 
             @Override
-            public void release(long loader) {
+            public CompletionStage<?> release(long loader) {
+ return
                 claim(loader, 0);
             }
 

@@ -91,7 +91,7 @@ final class SimulatedShop {
         private final SimulatedCluster.Link link = cluster.new Link();
         private final ResultState state;
         private final ResultCall call;
-        private final SharedLoads sharedLoads;
+        private final Loads sharedLoads;
         private final List<Change> promised = new ArrayList<>();
         private @Nullable CacheTransaction current;
         private OptionalLong oldestData = OptionalLong.empty();
@@ -101,7 +101,7 @@ final class SimulatedShop {
             this.outage = outage;
             state = new ResultState(link, this, new EvictionRetries(), new Availability.Connection(), safeguards);
             call = new ResultCall(state, this);
-            sharedLoads = new SharedLoads(state);
+            sharedLoads = new Loads(state);
         }
 
         @Override
@@ -171,7 +171,7 @@ final class SimulatedShop {
             pause().thenRun(() -> {
                 oldestData = began;
                 sharedLoads
-                        .readOrLoad(this, link.slot(row), () -> load(version, null))
+                        .get(this, link.slot(row), () -> load(version, null))
                         .handle((value, failure) -> returned++);
                 oldestData = OptionalLong.empty();
             });
@@ -183,7 +183,7 @@ final class SimulatedShop {
             var slot = link.slot(row);
             Supplier<CompletionStage<Object>> body = () -> load(database.getAsInt(), transaction);
             var result = random.nextBoolean()
-                    ? within(transaction, () -> sharedLoads.readOrLoad(this, slot, body))
+                    ? within(transaction, () -> sharedLoads.get(this, slot, body))
                     : within(transaction, () -> call.read(slot)).thenCompose(readResult -> {
                         long stamp = link.stamp();
                         return readResult.value() != null

@@ -90,6 +90,17 @@ class ClientArchitectureTest {
     }
 
     @Test
+    void the_engine_leaves_expiry_policies_loaders_writers_and_processors_to_the_adapter() {
+        noClasses()
+                .that()
+                .resideInAPackage("io.concord.cache..")
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage("javax.cache.expiry..", "javax.cache.integration..", "javax.cache.processor..")
+                .check(CLIENT);
+    }
+
+    @Test
     void only_the_adapters_and_the_engine_use_the_packages_of_caches() {
         noClasses()
                 .that()

@@ -73,8 +73,8 @@ public final class LocalEntries implements ResultStore {
         this.cache = subscription.cache();
         this.versions = cache.versions(cluster.prefix());
         this.connection = subscription.connection();
-        this.statistics = cluster.background().wiring().statistics();
-        this.keys = cluster.background().wiring().store().keys().ofLocalValues();
+        this.statistics = cluster.entries().statistics();
+        this.keys = cluster.entries().store().keys().ofLocalValues();
         this.expiry = expiry.isFixed() ? new ExpiryRules.Times(expiry.timeToLive(), expiry.timeToIdle()) : expiry;
         this.weightMax = setup.localWeightMax();
         var entriesMax = setup.find(CacheSetting.MAX_ENTRIES);

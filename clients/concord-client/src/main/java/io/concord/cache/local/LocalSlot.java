@@ -121,8 +121,9 @@ public record LocalSlot(
     }
 
     @Override
-    public void release(long loader) {
+    public CompletionStage<?> release(long loader) {
         // Each instance loads for itself, so the cluster has no claim.
+ return Stages.DONE;
     }
 
     @Override

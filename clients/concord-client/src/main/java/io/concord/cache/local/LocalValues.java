@@ -34,7 +34,7 @@ public final class LocalValues implements ValueStore {
         this.entries = entries;
         this.cache = entries.cache;
         this.connection = entries.subscription.connection();
-        this.statistics = entries.cluster.background().wiring().statistics();
+        this.statistics = entries.cluster.entries().statistics();
         this.writes = writes;
         this.hasPrefix = !entries.cluster.prefix().isEmpty();
         this.replacement = replacement;

@@ -1,5 +1,6 @@
 package io.concord.cache.operation;
 
+import io.concord.cache.store.Caller;
 import io.concord.cache.near.LocalCopies;
 import io.concord.cache.statistics.CacheActivity;
 import io.concord.cache.store.ResultStore;
@@ -27,8 +28,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ClusterEntries implements ResultStore {
     private final ConcordCache<?, ?> cache;
-    private final Call<Object, Object> background;
-    private final CacheWiring<Object, Object> wiring;
+    private final Integration integration;
+ private final CacheEntries<Object, Object> entries;
     private final String prefix;
     private final MethodKeys<Object> keys;
     private final Stamps stamps;
@@ -40,33 +41,41 @@ public final class ClusterEntries implements ResultStore {
 
     public ClusterEntries(
             ConcordCache<?, ?> cache,
-            Call<Object, Object> background,
-            String prefix,
+            Integration integration, String prefix,
             Stamps stamps,
             boolean keepsEntries) {
         this.keepsEntries = keepsEntries;
         this.stamps = stamps;
         this.cache = cache;
-        this.background = background;
-        this.wiring = background.wiring();
+        this.integration = integration;
+ this.entries = integration.entries();
         this.prefix = prefix;
-        this.keys = wiring.store().keys().ofMethods();
-        this.requests = new RowRequests(background);
+        this.keys = entries.store().keys().ofMethods();
+        this.requests = new RowRequests(entries, integration.steps());
     }
 
-    public Call<Object, Object> background() {
-        return background;
-    }
+    public CacheEntries<Object, Object> entries() {
+ return entries;
+ }
+
+ public Integration integration() {
+ return integration;
+ }
+
+ /** Returns the threads of the manager. */
+ public Caller steps() {
+ return integration.steps();
+ }
 
     /** Returns whether a loader or writer must see the calls. */
     @Override
     public boolean hasLoaderOrWriter() {
-        return readsThrough() || wiring.writer().isConfigured();
+        return readsThrough() || integration.hasWriter();
     }
 
     /** With read-through, only the read itself can tell a hit from a miss. */
     public boolean readsThrough() {
-        return wiring.loader().onMiss() && wiring.loader().isConfigured();
+        return integration.readsThrough();
     }
 
     @Override
@@ -85,27 +94,27 @@ public final class ClusterEntries implements ResultStore {
     /** A loader or writer must see every call, so its cache keeps the rules of JCache for keys. */
     public Key nameOfResult(Object key) {
         requireOpen();
-        wiring.arguments().key(stored(key));
+        entries.arguments().key(stored(key));
         return hasLoaderOrWriter() ? name(key) : keys.encode(stored(key));
     }
 
     /** Removes an entry for the application. Completes with whether there was one. */
     public CompletionStage<Boolean> remove(Object key, Key name) {
-        return new Removals<>(background).removeNamed(stored(key), name);
+        return integration.hasWriter() ? integration.remove(stored(key), name) : entries.remove(name, steps());
     }
 
     public Key name(Object key) {
-        return background.name(stored(key));
+        return integration.name(stored(key));
     }
 
     /** Returns the names of the entries that other clients may have for a key without a slot. */
     public Set<Key> namesToEvict(Object key) {
-        return wiring.writer().isConfigured() ? Set.of() : keys.namesToEvict(stored(key));
+        return integration.hasWriter() ? Set.of() : keys.namesToEvict(stored(key));
     }
 
     /** Returns the other names under which equal keys are cached. */
     public List<Key> aliases(Object key) {
-        var all = wiring.writer().isConfigured() ? Set.<Key>of() : keys.aliases(stored(key));
+        var all = integration.hasWriter() ? Set.<Key>of() : keys.aliases(stored(key));
         return all.isEmpty()
                 ? List.of()
                 : all.stream().filter(alias -> !alias.equals(name(key))).toList();
@@ -128,7 +137,7 @@ public final class ClusterEntries implements ResultStore {
 
     @Override
     public long stamp() {
-        return Math.min(background.stamp(), stamps.now());
+        return Math.min(entries.store().connection().stamp(), stamps.now());
     }
 
     @Override
@@ -138,7 +147,7 @@ public final class ClusterEntries implements ResultStore {
 
     @Override
     public long createdStamp() {
-        return wiring.store().opening().createdStamp();
+        return entries.store().opening().createdStamp();
     }
 
     public Stamps stamps() {
@@ -156,27 +165,27 @@ public final class ClusterEntries implements ResultStore {
 
     @Override
     public CompletionStage<?> whenOpen() {
-        return wiring.store().opening().begin().handle((open, failure) -> true);
+        return entries.store().opening().begin().handle((open, failure) -> true);
     }
 
     @Override
     public Object connection() {
-        return wiring.store().connection();
+        return entries.store().connection();
     }
 
     @Override
     public CompletionStage<Boolean> atomically(Runnable step) {
-        return wiring.store().connection().atomically(step);
+        return entries.store().connection().atomically(step);
     }
 
     @Override
     public boolean allowsDelay() {
-        return !wiring.writer().isConfigured();
+        return !integration.hasWriter();
     }
 
     @Override
     public boolean mayLoseEntries() {
-        return wiring.store().opening().isEvictable();
+        return entries.store().opening().isEvictable();
     }
 
     @Override
@@ -187,9 +196,9 @@ public final class ClusterEntries implements ResultStore {
     /** Only with a coherent near cache. A writer must get the value before the caller can change it. */
     @Override
     public boolean fillsInBackground() {
-        return wiring.store().near() instanceof LocalCopies copies
+        return entries.store().near() instanceof LocalCopies copies
                 && !copies.isBounded()
-                && !wiring.writer().isConfigured();
+                && !integration.hasWriter();
     }
 
     @Override
@@ -212,12 +221,12 @@ public final class ClusterEntries implements ResultStore {
     @Override
     public void count(boolean hit, long sinceNanos) {
         if (!readsThrough()) {
-            wiring.statistics().get(hit, sinceNanos);
+            entries.statistics().get(hit, sinceNanos);
         }
     }
 
     public CacheActivity activity() {
-        return wiring.statistics().activity();
+        return entries.statistics().activity();
     }
 
     @Override
@@ -238,13 +247,13 @@ public final class ClusterEntries implements ResultStore {
     @Override
     public CompletionStage<Boolean> clear() {
         requireOpen();
-        return new Removals<>(background).removeAll(range()).thenApply(count -> count > 0);
+        return (integration.hasWriter() ? integration.removeAll(range()) : entries.removeAll(range(), steps())).thenApply(count -> count > 0);
     }
 
     private KeyRange range() {
         return prefix.isEmpty()
                 ? KeyRange.ALL
-                : KeyRange.prefix(wiring.store().keys().beginning(List.of(prefix)));
+                : KeyRange.prefix(entries.store().keys().beginning(List.of(prefix)));
     }
 
     @Override
@@ -254,8 +263,8 @@ public final class ClusterEntries implements ResultStore {
             return cache.getCacheManager().unwrap(ConcordCaches.class).evictTagAsync(tagged.tag());
         }
         return scope instanceof Scope.One one
-                ? background.access().delete(one.name(), Precondition.none(), false)
-                : background.access().deleteAll(range(), false);
+                ? entries.on(steps()).delete(one.name(), Precondition.none(), false)
+                : entries.on(steps()).deleteAll(range(), false);
     }
 
     /** Evicts more than a key, so that the log gets its name only if it has that already. */
@@ -263,8 +272,7 @@ public final class ClusterEntries implements ResultStore {
         if (mayLoseEntries()) {
             return discard(Scope.ALL);
         }
-        return background
-                .access()
+        return entries.on(steps())
                 .deleteAll(CacheKeys.LOCAL_VALUES, false)
                 .thenCompose(dropped -> requests.read(key.name()))
                 .thenCompose(entry -> !entry.isPresent()

@@ -22,7 +22,7 @@ public record EntryState<V>(@Nullable V value, long revision, long version) {
     }
 
     /** Returns the revision that the application knows: 0 if there is no entry, or if it cannot be decoded. */
-    long knownRevision() {
+    public long knownRevision() {
         return isPresent() ? revision : 0;
     }
 

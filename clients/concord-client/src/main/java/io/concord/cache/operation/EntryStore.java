@@ -111,12 +111,12 @@ public record EntryStore<K, V>(
     }
 
     /** Returns the failure of an operation that was not started because its caller was interrupted. */
-    static <R> CompletionStage<R> interrupted() {
+    public static <R> CompletionStage<R> interrupted() {
         return CompletableFuture.failedFuture(
                 new UnavailableException("the calling thread was interrupted; nothing was changed", null));
     }
 
-    EntryName at(Key key) {
+    public EntryName at(Key key) {
         return new EntryName(namespace, key);
     }
 
@@ -133,7 +133,7 @@ public record EntryStore<K, V>(
      * @param left the time limit of an operation, if it is shorter than that of the connection
      */
     public record Access<K, V>(EntryStore<K, V> store, Caller where, Duration left) {
-        Access<K, V> within(Duration time) {
+        public Access<K, V> within(Duration time) {
             return new Access<>(store, where, time);
         }
 
@@ -146,7 +146,7 @@ public record EntryStore<K, V>(
         }
 
         /** Like {@link #readFromCluster}, but decodes nothing, and completes on a thread of the connection. */
-        CompletionStage<DataOutcome.Found> readEncoded(Key key) {
+        public CompletionStage<DataOutcome.Found> readEncoded(Key key) {
             var get = new BatchOperation.Get(store.at(key), false);
             return store.opening
                     .whenOpen(() -> store.connection
@@ -156,7 +156,7 @@ public record EntryStore<K, V>(
         }
 
         /** Returns the entry as this cache last read or wrote it, which may be old; empty if the cache does not remember it. */
-        Optional<EntryState<V>> recent(Key key) {
+        public Optional<EntryState<V>> recent(Key key) {
             try {
                 return Optional.ofNullable(store.recent.get(key))
                         .map(seen ->
@@ -231,7 +231,7 @@ public record EntryStore<K, V>(
         }
 
         /** Like a {@link #fill} of an absent entry, for a value that may be a change. So it also evicts the key's local values. */
-        CompletionStage<WriteResult<V>> create(Key key, Step.Fill fill, Precondition precondition) {
+        public CompletionStage<WriteResult<V>> create(Key key, Step.Fill fill, Precondition precondition) {
             return fill.stamp() == 0
                     ? fill(key, fill, precondition)
                     : store.connection.together(() -> evictLocalValues(key)
@@ -239,7 +239,7 @@ public record EntryStore<K, V>(
         }
 
         /** Sends a replacing fill that is too old to be stored. The cluster evicts the key's local values, and refuses no other fill. */
-        CompletionStage<Boolean> evictLocalValues(Key key) {
+        public CompletionStage<Boolean> evictLocalValues(Key key) {
             var put = new DataOperation.Put(store.at(key), EMPTY, Precondition.none(), Expiry.after(1), false);
             return write(new DataOperation.Fill(put, Stamps.OLDEST), Access::forgetNothing, outcome -> true)
                     .exceptionallyCompose(failure -> OpeningRequest.isRefused(failure, ErrorCode.NAMESPACE_NOT_FOUND)
@@ -343,7 +343,7 @@ public record EntryStore<K, V>(
          *     the answer. An interrupted caller does not wait for the answer, and its next read must reach the cluster after the
          *     change
          */
-        <R> CompletionStage<R> write(DataOperation.Change change, Runnable forget, Function<Outcome, R> result) {
+        public <R> CompletionStage<R> write(DataOperation.Change change, Runnable forget, Function<Outcome, R> result) {
             return store.opening
                     .whenOpen(() -> submitted(change, forget), ifEmpty(change))
                     .thenApplyAsync(reply -> result.apply(reply.outcome()), where);

@@ -112,7 +112,7 @@ public final class NamespaceOpening implements AutoCloseable {
         return opening.createdStamp();
     }
 
-    boolean isEvictable() {
+    public boolean isEvictable() {
         return opening.isEvictable();
     }
 
@@ -146,7 +146,7 @@ public final class NamespaceOpening implements AutoCloseable {
         closed = true;
     }
 
-    boolean isClosed() {
+    public boolean isClosed() {
         return closed;
     }
 

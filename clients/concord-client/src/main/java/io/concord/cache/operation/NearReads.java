@@ -20,18 +20,18 @@ public final class NearReads<V> {
     private final CacheStatistics statistics;
 
     /** @param sharesAll whether hits may return the same object even if it is mutable */
-    public NearReads(CacheWiring<?, V> wiring, boolean sharesAll) {
-        var store = wiring.store().withUnreadableAsMiss();
+    public NearReads(CacheEntries<?, V> entries, boolean sharesAll) {
+        var store = entries.store().withUnreadableAsMiss();
         this.copies = store.near() instanceof LocalCopies local ? local : null;
         this.decoder = (entry, type) -> store.expecting(type).decoded(entry.key(), entry.value());
         this.shareable = sharesAll ? value -> true : Immutables::isValue;
-        this.statistics = wiring.statistics();
+        this.statistics = entries.statistics();
         if (copies != null) {
             statistics.activity().include(Count.HITS, copies::directHits);
         }
     }
 
-    /** Returns the value and counts a hit. Returns null if the caller must use {@link Reads}, which also reports all errors. */
+    /** Returns the value and counts a hit. Returns null if the caller must use {@link CacheEntries}, which also reports all errors. */
     public @Nullable V read(@Nullable Object key) {
         return read(key, name -> true, () -> null);
     }

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * Sends the eviction settings of a cache to the cluster, which creates the namespace if it is missing. If the cluster is too old
  * for the settings, or the token may not set them, the cache opens without them. Thread-safe.
  */
-final class OpeningRequest {
+public final class OpeningRequest {
     private static final System.Logger LOG = System.getLogger(OpeningRequest.class.getName());
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(5);
 
@@ -185,11 +185,11 @@ final class OpeningRequest {
     }
 
     /** A server of an earlier release cannot decode the request. */
-    static boolean isTooOld(Throwable failure) {
+    public static boolean isTooOld(Throwable failure) {
         return isRefused(failure, ErrorCode.INVALID_REQUEST) || isRefused(failure, ErrorCode.UPGRADE_UNFINISHED);
     }
 
-    static boolean isRefused(@Nullable Throwable thrown, ErrorCode code) {
+    public static boolean isRefused(@Nullable Throwable thrown, ErrorCode code) {
         var failure = thrown instanceof CompletionException ? thrown.getCause() : thrown;
         return failure instanceof RefusedException refused && refused.code().equals(code.code());
     }

@@ -11,12 +11,12 @@ import org.jspecify.annotations.Nullable;
  * reading the entry again. Old bytes do no harm: the store compares the revision, and returns the current entry if it differs.
  * Thread-safe.
  */
-final class RecentEntries {
+public final class RecentEntries {
     private static final int ENTRIES_MAX = 64;
     private static final int BYTES_MAX = 16 * 1024;
 
     /** An entry, which may have changed since. */
-    record Recent(Value value, long revision, long version) {}
+    public record Recent(Value value, long revision, long version) {}
 
     private final Map<Key, Recent> entries = new LinkedHashMap<>();
 

@@ -1,5 +1,6 @@
 package io.concord.cache.operation;
 
+import io.concord.cache.store.Caller;
 import io.concord.cache.statistics.CacheActivity;
 import io.concord.core.model.EntryName;
 import io.concord.core.model.Expiry;
@@ -25,17 +26,19 @@ import java.util.function.IntPredicate;
 public final class RowRequests {
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    private final Call<Object, Object> call;
+    private final CacheEntries<Object, Object> entries;
+ private final Caller steps;
     private final EntryStore<Object, Object> store;
     private final EntryStore.Access<Object, Object> access;
 
     /** Until then, the cluster counts as below format level 4. */
     private volatile long tooOldUntilNanos;
 
-    public RowRequests(Call<Object, Object> background) {
-        this.call = background;
-        this.store = call.wiring().store().withUnreadableAsMiss();
-        this.access = store.on(call.where(), call.timeout());
+    public RowRequests(CacheEntries<Object, Object> entries, Caller steps) {
+        this.entries = entries;
+ this.steps = steps;
+        this.store = entries.store().withUnreadableAsMiss();
+        this.access = store.on(steps, entries.timeout());
         this.tooOldUntilNanos = connection().nanoTime();
     }
 
@@ -45,7 +48,7 @@ public final class RowRequests {
     }
 
     public CacheActivity activity() {
-        return call.wiring().statistics().activity();
+        return entries.statistics().activity();
     }
 
     public StoreConnection connection() {
@@ -58,7 +61,7 @@ public final class RowRequests {
 
     /** Runs a task on a thread of the client. */
     public void execute(Runnable task) {
-        call.where().execute(task);
+        steps.execute(task);
     }
 
     /** Reads an entry without counting or touching it. */
@@ -69,13 +72,13 @@ public final class RowRequests {
     /** Replaces the entry that was read with a loaded value, unless the key was invalidated after the stamp. */
     public CompletionStage<Boolean> fill(Object key, Key name, Object value, long stamp, EntryState<Object> before) {
         long since = System.nanoTime();
-        var expiry = call.wiring().expiry().forCreation();
+        var expiry = entries.expiry().forCreation();
         if (expiry.isEmpty()) {
             return CompletableFuture.completedFuture(false);
         }
-        var fill = new Step.Fill(call.encoded(name, key, value, Tags.NONE, Object.class), expiry.get(), stamp);
+        var fill = new Step.Fill(entries.encoded(name, key, value, Tags.NONE, Object.class), expiry.get(), stamp);
         return access.fill(name, fill, before.unchanged()).thenApply(written -> {
-            call.wiring().statistics().puts(written.changed() ? 1 : 0, since);
+            entries.statistics().puts(written.changed() ? 1 : 0, since);
             return written.changed();
         });
     }
@@ -84,7 +87,7 @@ public final class RowRequests {
     public CompletionStage<DataOutcome.Stamped> evict(Key name, long since) {
         long began = System.nanoTime();
         return evict(name, Tags.NONE, since).thenApply(evicted -> {
-            call.wiring().statistics().removals(evicted.existed() ? 1 : 0, began);
+            entries.statistics().removals(evicted.existed() ? 1 : 0, began);
             return evicted;
         });
     }

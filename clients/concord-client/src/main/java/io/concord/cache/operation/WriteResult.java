@@ -10,7 +10,7 @@ package io.concord.cache.operation;
  */
 public record WriteResult<V>(boolean changed, long revision, long version, EntryState<V> before) {
     /** Returns the result of an operation that consists of this write. */
-    <R> OperationResult<R> as(R result) {
+    public <R> OperationResult<R> as(R result) {
         return new OperationResult<>(result, changed ? revision : 0);
     }
 }

@@ -1,6 +1,5 @@
 /**
- * The operations of a cache, asynchronously: each operation of JSR-107 as steps over the connection, including expiry, loading,
- * writing through and statistics. Steps that call the application's code run on the caller's executor.
+ * The requests to one cache's namespace in the cluster. Local values, shared values and JCache's operations all build on them.
  */
 @NullMarked
 package io.concord.cache.operation;

@@ -1,15 +1,14 @@
 package io.concord.cache.shared;
 
-import io.concord.cache.operation.CacheWiring;
-import io.concord.cache.operation.Call;
+import java.util.Objects;
+import io.concord.cache.operation.EntryState;
+import io.concord.cache.operation.CacheEntries;
 import io.concord.cache.operation.ClusterEntries;
 import io.concord.cache.operation.Content;
 import io.concord.cache.operation.EntryStore;
 import io.concord.cache.operation.OperationResult;
-import io.concord.cache.operation.Reads;
 import io.concord.cache.operation.Step;
 import io.concord.cache.operation.WriteResult;
-import io.concord.cache.operation.Writes;
 import io.concord.cache.store.Caller;
 import io.concord.cache.store.ResultStore.EntrySlot;
 import io.concord.cache.store.ResultStore.FillResult;
@@ -31,13 +30,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * One entry in the cluster, as one call of a cached method uses it. Reads run on the caller's executor. Writes run in the
  * background, so they continue if the caller is interrupted.
+ *
+ * @param isResult false for the value of a JCache loader, which need not come back equal
  */
-record SharedSlot(
-        ClusterEntries entries,
+public record SharedSlot(
+        ClusterEntries cluster,
         Object key,
         Key name,
         Caller caller,
-        @Nullable Type resultType) implements EntrySlot {
+        @Nullable Type resultType, boolean isResult) implements EntrySlot {
     @Override
     public Scope scope() {
         return new Scope.One(name);
@@ -50,54 +51,50 @@ record SharedSlot(
 
     /** Asks for the type each time: a read may have waited for a fill, which has found that the type cannot be checked. */
     private EntryStore<Object, Object> typed() {
-        return wiring().store().expecting(entries.checked(resultType));
+        return entries().store().expecting(cluster.checked(resultType));
     }
 
-    private CacheWiring<Object, Object> wiring() {
-        return background().wiring();
-    }
-
-    private Call<Object, Object> background() {
-        return entries.background();
-    }
-
-    private Call<Object, Object> reader() {
-        return new Call<>(wiring().with(typed()), caller);
-    }
+    private CacheEntries<Object, Object> entries() {
+ return cluster.entries();
+ }
 
     @Override
     public CompletionStage<ReadResult> read() {
-        var reads = new Reads<>(reader());
-        var found = entries.readsThrough()
-                ? reads.read(entries.stored(key), name)
-                : reads.readUncounted(entries.stored(key), name);
+        
+        var found = cluster.readsThrough()
+                ? cluster.integration().readThrough(cluster.stored(key), name, caller, cluster.checked(resultType))
+                : entries().with(typed()).read(cluster.stored(key), name, caller);
         return found.thenApply(state -> new ReadResult(state.value(), LoadOwner.UNDECIDED));
     }
 
     /** The claim is the only request, unless a read does more than ask the cluster. */
     @Override
     public CompletionStage<ReadResult> claim(long loader, int millis) {
-        entries.requireOpen();
-        if (entries.readsThrough()) {
+        cluster.requireOpen();
+        if (cluster.readsThrough()) {
             return read();
         }
-        if (entries.stamp() != 0 && wiring().store().near().isOff() && new Reads<>(background()).keepsTimeToLive()) {
+        if (cluster.stamp() != 0 && entries().store().near().isOff() && entries().expiry().ignoresReads()) {
             return claimed(loader, millis);
         }
-        return read().thenCompose(readResult -> readResult.value() != null || entries.stamp() == 0
+        return read().thenCompose(readResult -> readResult.value() != null || cluster.stamp() == 0
                 ? CompletableFuture.completedFuture(readResult)
                 : claimed(loader, millis));
     }
 
     @Override
     public CompletionStage<ReadResult> claimAgain(long loader, int millis) {
-        entries.requireOpen();
-        return entries.stamp() == 0 ? read() : claimed(loader, millis);
+        cluster.requireOpen();
+        return cluster.stamp() == 0 ? read() : claimed(loader, millis);
     }
 
     private CompletionStage<ReadResult> claimed(long loader, int millis) {
-        return reader().access()
-                .claim(name, loader, millis)
+        return typed().on(caller, entries().timeout()).claim(name, loader, millis).whenComplete((found, failure) -> {
+ if (failure == null && found.filter(EntryState::isPresent).isPresent() && entries().store().near().isBounded()) {
+ // The near cache still takes the entry for absent.
+ entries().store().near().invalidate(name);
+ }
+ })
                 .thenApply(found -> found.map(state -> new ReadResult(
                                 state.value(), state.revision() == 0 ? LoadOwner.THIS_CALLER : LoadOwner.UNDECIDED))
                         .orElseGet(() -> new ReadResult(null, LoadOwner.OTHER_CALLER)))
@@ -107,34 +104,35 @@ record SharedSlot(
     }
 
     @Override
-    public void release(long loader) {
-        lenient().claim(name, loader, 0);
+    public CompletionStage<?> release(long loader) {
+ return lenient().claim(name, loader, 0);
     }
 
     @Override
     public CompletionStage<FillResult> fill(Object value, Set<String> tags, long stamp, boolean replacing) {
-        return fill(value, encoded(value, tags, resultType == null ? Object.class : resultType), stamp, replacing);
+        var type = isResult ? Objects.requireNonNullElse(resultType, Object.class) : null;
+ return fill(value, encoded(value, tags, type), stamp, replacing);
     }
 
     private Content encoded(Object value, Set<String> tags, @Nullable Type type) {
-        return background().encoded(name, entries.stored(key), value, Tags.of(tags), type);
+        return entries().encoded(name, cluster.stored(key), value, Tags.of(tags), type);
     }
 
     private CompletionStage<FillResult> fill(Object value, Content content, long stamp, boolean replacing) {
         if (replacing
                 && (stamp == 0
-                        || wiring().writer().isConfigured()
-                        || !wiring().expiry().isFixed())) {
+                        || cluster.integration().hasWriter()
+                        || !entries().expiry().isFixed())) {
             return put(value, content).thenApply(put -> new FillResult(true, null));
         }
         long since = System.nanoTime();
-        var expiry = wiring().expiry().forCreation();
+        var expiry = entries().expiry().forCreation();
         if (expiry.isEmpty()) {
             return CompletableFuture.completedFuture(new FillResult(false, null));
         }
         var fill = new Step.Fill(content, expiry.get(), stamp);
         var access = lenient();
-        return background()
+        return entries()
                 .onceNotified(access.fill(name, fill, replacing ? Precondition.none() : Precondition.absent())
                         .thenCompose(written -> isUndecodable(written)
                                 ? access.fill(name, fill, written.before().unchanged())
@@ -148,8 +146,8 @@ record SharedSlot(
                                 return OperationResult.unchanged(
                                         new FillResult(false, written.before().value()));
                             }
-                            wiring().writer().write(entries.stored(key), value);
-                            wiring().statistics().puts(1, since);
+                            cluster.integration().filled(cluster.stored(key), value);
+                            entries().statistics().puts(1, since);
                             return new OperationResult<>(new FillResult(true, null), written.revision());
                         }));
     }
@@ -157,14 +155,14 @@ record SharedSlot(
     /** Treats an undecodable value as a miss, so that a fill can replace it. */
     private EntryStore.Access<Object, Object> lenient() {
         return typed().withUnreadableAsMiss()
-                .on(background().where(), background().timeout());
+                .on(cluster.steps(), entries().timeout());
     }
 
     private void distrustTypeUnlessFits(Value loaded) {
-        entries.activity().problem("a stored value does not fit the classes of this instance, and was replaced");
+        cluster.activity().problem("a stored value does not fit the classes of this instance, and was replaced");
         var store = typed().withUnreadableAsMiss();
         if (store.resultType() != null && store.decoded(name, loaded) == null) {
-            entries.distrust(store.resultType());
+            cluster.distrust(store.resultType());
         }
     }
 
@@ -180,7 +178,7 @@ record SharedSlot(
     }
 
     private CompletionStage<?> put(Object value, Content content) {
-        return new Writes<>(background()).put(new Writes.Encoded<>(entries.stored(key), name, content), value);
+        return cluster.integration().put(cluster.stored(key), name, value, content);
     }
 
     @Override
@@ -202,14 +200,14 @@ record SharedSlot(
 
             @Override
             public CompletionStage<Boolean> isUnchangedSince(long stamp) {
-                return entries.requests()
+                return cluster.requests()
                         .changedSince(stamp, content.tags())
                         .thenApply(changed -> !changed.test(name.fingerprint()));
             }
 
             @Override
             public CompletionStage<Long> evict(long since) {
-                return entries.requests()
+                return cluster.requests()
                         .evict(name, content.tags(), Math.max(0, since))
                         .thenApply(evicted -> {
                             isUnchecked = evicted.stamp() == 0;
@@ -235,6 +233,6 @@ record SharedSlot(
 
     @Override
     public CompletionStage<Boolean> remove() {
-        return entries.remove(key, name);
+        return cluster.remove(key, name);
     }
 }

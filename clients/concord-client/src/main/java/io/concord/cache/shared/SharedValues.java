@@ -1,9 +1,7 @@
 package io.concord.cache.shared;
 
 import io.concord.cache.near.NearCache;
-import io.concord.cache.operation.Call;
 import io.concord.cache.operation.ClusterEntries;
-import io.concord.cache.operation.Conditions;
 import io.concord.cache.operation.NearReads;
 import io.concord.cache.store.Caller;
 import io.concord.cache.store.OwnWrites;
@@ -25,16 +23,16 @@ import org.jspecify.annotations.Nullable;
 
 /** The values of a cache with {@code values=shared}: encoded entries in the cluster, which all instances read. */
 public final class SharedValues implements ValueStore {
-    private final ClusterEntries entries;
+    private final ClusterEntries cluster;
     private final NearReads<Object> copies;
     private final NearCache near;
     private final Snapshots snapshots;
     private final OwnWrites writes;
     private final Predicate<Key> isSettled;
 
-    public SharedValues(ClusterEntries entries, NearReads<Object> copies, OwnWrites writes) {
-        var store = entries.background().wiring().store();
-        this.entries = entries;
+    public SharedValues(ClusterEntries cluster, NearReads<Object> copies, OwnWrites writes) {
+        var store = cluster.entries().store();
+        this.cluster = cluster;
         this.copies = copies;
         this.near = store.near();
         this.snapshots = new Snapshots(store.keys(), store.values());
@@ -46,7 +44,7 @@ public final class SharedValues implements ValueStore {
     public @Nullable Object readFromMemory(Object key, CallContext call, @Nullable Object ifAbsent) {
         return skipsCopies(call)
                 ? null
-                : copies.read(entries.stored(key), isSettled, () -> entries.checked(call.resultType()));
+                : copies.read(cluster.stored(key), isSettled, () -> cluster.checked(call.resultType()));
     }
 
     private boolean skipsCopies(CallContext call) {
@@ -55,7 +53,7 @@ public final class SharedValues implements ValueStore {
 
     @Override
     public EntrySlot slot(Object key, Caller caller, CallContext call) {
-        return new SharedSlot(entries, key, entries.nameOfResult(key), caller, call.resultType());
+        return new SharedSlot(cluster, key, cluster.nameOfResult(key), caller, call.resultType(), true);
     }
 
     @Override
@@ -70,44 +68,44 @@ public final class SharedValues implements ValueStore {
     /** The caller relies on an entry, so the rules of JCache for keys apply. */
     @Override
     public EntrySlot slotToCreate(Object key, Caller caller, CallContext call) {
-        entries.requireOpen();
-        return new SharedSlot(entries, key, entries.name(key), caller, call.resultType());
+        cluster.requireOpen();
+        return new SharedSlot(cluster, key, cluster.name(key), caller, call.resultType(), true);
     }
 
     @Override
     public List<Key> aliases(EntrySlot slot) {
-        return entries.aliases(slot.key());
+        return cluster.aliases(slot.key());
     }
 
     @Override
     public CompletionStage<Boolean> removeAlias(Object key, Key alias) {
-        return entries.remove(key, alias);
+        return cluster.remove(key, alias);
     }
 
     @Override
     public CompletionStage<FillResult> create(EntrySlot slot, Object value, Set<String> tags) {
-        return create(slot, value, tags, entries.background());
+        return create(slot, value, tags, false);
     }
 
     private CompletionStage<FillResult> create(
-            EntrySlot slot, Object value, Set<String> tags, Call<Object, Object> call) {
-        entries.requireOpen();
-        return new Conditions<>(call)
-                .putIfAbsent(entries.stored(slot.key()), value, Tags.of(tags))
+            EntrySlot slot, Object value, Set<String> tags, boolean replacesUndecodable) {
+        cluster.requireOpen();
+        return cluster.integration()
+                .putIfAbsent(cluster.stored(slot.key()), value, Tags.of(tags), replacesUndecodable)
                 .thenCompose(done -> done
                         ? CompletableFuture.completedFuture(new FillResult(true, null))
                         : existing(slot, value, tags));
     }
 
     private CompletionStage<FillResult> existing(EntrySlot slot, Object value, Set<String> tags) {
-        var strict = entries.background();
+        
         return slot.read()
                 .thenCompose(read -> read.value() == null
                         ? create(slot, value, tags)
                         : CompletableFuture.completedFuture(new FillResult(false, read.value())))
                 .exceptionallyCompose(failure -> failure.getCause() instanceof UndecodableException cause
                                 && writes.policy().isMiss(cause)
-                        ? create(slot, value, tags, new Call<>(strict.wiring().withUnreadableAsMiss(), strict.where()))
+                        ? create(slot, value, tags, true)
                         : CompletableFuture.failedFuture(failure));
     }
 
@@ -128,6 +126,6 @@ public final class SharedValues implements ValueStore {
 
     @Override
     public CompletionStage<?> refreshStamp() {
-        return entries.whenOpen().thenCompose(open -> entries.stamps().fetch());
+        return cluster.whenOpen().thenCompose(open -> cluster.stamps().fetch());
     }
 }

@@ -194,7 +194,7 @@ public interface ResultStore extends Relay.Store {
             return claim(loader, millis);
         }
 
-        void release(long loader);
+        CompletionStage<?> release(long loader);
 
         /** Stores a loaded value. It replaces an existing one only with {@code replacing}. */
         CompletionStage<FillResult> fill(Object value, Set<String> tags, long stamp, boolean replacing);

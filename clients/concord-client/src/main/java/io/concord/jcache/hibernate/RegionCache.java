@@ -66,7 +66,7 @@ final class RegionCache {
         this.results = cache.results(policy);
         this.parts = ResultParts.of(results);
         this.activity = parts.cluster().activity();
-        this.requests = new RowRequests(parts.cluster().background());
+        this.requests = new RowRequests(parts.cluster().entries(), parts.cluster().steps());
         this.marks = new ChangeMarks(requests, policy);
         this.fills = new BackgroundFills(requests, policy, this::name);
         this.copies = new PrivateValues(policy::notStored);
@@ -113,7 +113,7 @@ final class RegionCache {
 
     /** Lets operators see the rows of an entity with the names of its properties. */
     void nameProperties(String entity, List<String> names) {
-        var activity = parts.cluster().background().wiring().statistics().activity();
+        var activity = parts.cluster().entries().statistics().activity();
         activity.nameProperties(localLabel, entity, names);
         activity.nameProperties(sharedLabel.get(), entity, names);
     }

@@ -1,5 +1,10 @@
 package io.concord.jcache.local;
 
+import io.concord.cache.BulkRead;
+import java.util.HashMap;
+import io.concord.jcache.operation.JCacheIntegration;
+import java.util.Set;
+import java.util.Map;
 import io.concord.cache.setup.ExpiryRules;
 import io.concord.cache.CacheEngine;
 import io.concord.cache.ResultParts;
@@ -7,8 +12,8 @@ import io.concord.cache.ResultState;
 import io.concord.cache.internal.DirectMisses;
 import io.concord.cache.internal.LeaseWait;
 import io.concord.cache.local.LocalContents;
-import io.concord.cache.operation.CacheWiring;
-import io.concord.cache.operation.Call;
+import io.concord.jcache.operation.CacheWiring;
+import io.concord.jcache.operation.Call;
 import io.concord.cache.operation.NearReads;
 import io.concord.cache.setup.SetupResolver;
 import io.concord.cache.store.Stages;
@@ -50,19 +55,19 @@ public final class LocalParts<K, V> {
         this.policy =
                 new LocalPolicy(settings.name(), settings.mode(Optional.of(Values.LOCAL), Optional.empty()), outage);
         var setup = settings.ofLocalValues();
-        var plain = (CacheWiring<Object, Object>) wiring.withoutIntegration();
+        var plain = JCacheIntegration.of(wiring.withoutIntegration(), background.where());
         boolean isStandard = wiring.expiry().isFixed();
         this.results = engine.results(
                 policy,
-                new Call<>(plain, background.where()),
-                new NearReads<>(plain, false),
+                plain,
+                new NearReads<>(plain.entries(), false),
                 isStandard ? setup.expiry() : ExpiryRules.UNSET);
         this.state = ResultParts.of(results).state();
         this.contents =
                 new LocalContents(Objects.requireNonNull(ResultParts.of(results).local()));
         this.expiry = new LocalExpiry(wiring.expiry(), contents, isStandard);
         this.warnings = new StateWarnings(settings.name(), contents);
-        this.readsThrough = wiring.loader().onMiss() && wiring.loader().isConfigured();
+        this.readsThrough = wiring.readsThrough();
         // If the loader loads the values, each put is a change.
         this.putAfterMissIsLoad = setup.putAfterMissIsLoad() && !readsThrough;
     }
@@ -90,6 +95,20 @@ public final class LocalParts<K, V> {
                 state.availability.limit(contents.entries().whenValid(), false).toCompletableFuture();
         policy.awaitRead(valid);
         return valid.exceptionally(tolerated -> false).getNow(false);
+    }
+
+    /** Returns the values of keys that the caller has just missed. Shares the loads with other callers. */
+    Map<K, V> load(Set<K> missing) {
+        var loaded = new HashMap<K, V>();
+        try {
+            return ((BulkRead.Source) results).getAll(missing, keys -> {
+                var values = wiring.loader().loadAll(keys);
+                loaded.putAll(values);
+                return values;
+            });
+        } finally {
+            loaded.forEach(expiry::loaded);
+        }
     }
 
     /** Restarts the time to idle of a value from {@link #peek}. */

@@ -1,8 +1,9 @@
 package io.concord.jcache.local;
 
+import io.concord.cache.NoValue;
 import io.concord.cache.internal.LocalHits;
-import io.concord.cache.operation.PlainEntry;
-import io.concord.cache.operation.ReadThrough;
+import io.concord.jcache.operation.PlainEntry;
+import io.concord.jcache.operation.ReadThrough;
 import io.concord.cache.statistics.CacheStatistics;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -24,14 +25,7 @@ public final class LocalReads<K, V> {
     private final CacheStatistics statistics;
     private final ReadThrough<K, V> loader;
 
-    /** Tells all callers of a shared load that the loader has no value. */
-    private static final class NoValue extends RuntimeException {
-        private static final long serialVersionUID = 1;
-
-        NoValue() {
-            super(null, null, false, false);
-        }
-    }
+    
 
     public LocalReads(LocalParts<K, V> cache) {
         this.cache = cache;
@@ -117,7 +111,7 @@ public final class LocalReads<K, V> {
             }
         }
         if (cache.readsThrough) {
-            found.putAll(new LocalWrites<>(cache).load(missing, false));
+            found.putAll(cache.load(missing));
         } else if (!missing.isEmpty()) {
             cache.misses.missedAll(missing, cache.results.stamp());
         }

@@ -1,10 +1,9 @@
 package io.concord.jcache.local;
 
-import io.concord.cache.operation.WriteThrough;
+import io.concord.jcache.operation.WriteThrough;
 import io.concord.cache.store.Stages;
 import io.concord.jcache.api.ConcordCacheException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -167,11 +166,13 @@ public record LocalWrites<K, V>(LocalParts<K, V> cache) {
         keys.forEach(cache.misses::forget);
         return () -> {
             for (var part : split(keys, LOADS_PER_STAMP_MAX)) {
-                load(
-                        part.stream()
-                                .filter(key -> cache.peek(key) == null || replacing)
-                                .collect(Collectors.toSet()),
-                        replacing);
+                // The reads bring a current stamp.
+                var wanted = part.stream().filter(key -> cache.peek(key) == null || replacing).collect(Collectors.toSet());
+                if (replacing) {
+                    reload(wanted);
+                } else {
+                    cache.load(wanted);
+                }
             }
         };
     }
@@ -183,22 +184,14 @@ public record LocalWrites<K, V>(LocalParts<K, V> cache) {
                 .toList();
     }
 
-    /**
-     * Loads keys that the caller has just read, and returns their values.
-     *
-     * @param replacing whether the loaded values replace the values of all instances. A key without a value is then evicted
-     */
-    Map<K, V> load(Set<K> keys, boolean replacing) {
+    /** Replaces the values of all instances, so this is a change. A key without a value is evicted. */
+    private void reload(Set<K> keys) {
         long stamp = cache.results.stamp();
-        var loaded = new HashMap<>(cache.wiring.loader().loadAll(keys));
-        loaded.keySet().retainAll(keys);
-        each(replacing ? keys : loaded.keySet(), key -> {
+        var loaded = cache.wiring.loader().loadAll(keys);
+        each(keys, key -> {
             var value = loaded.get(key);
-            return value == null
-                    ? evict(key)
-                    : store(key, value, stamp, !replacing).write();
+            return value == null ? evict(key) : store(key, value, stamp, false).write();
         });
-        return loaded;
     }
 
     private long stampBeforeWriter() {

@@ -1,7 +1,7 @@
 package io.concord.jcache.processor;
 
-import io.concord.cache.operation.Call;
-import io.concord.cache.operation.Decision;
+import io.concord.jcache.operation.Call;
+import io.concord.jcache.operation.Decision;
 import io.concord.cache.operation.EntryState;
 import io.concord.cache.operation.OperationResult;
 import io.concord.cache.operation.Pipeline;

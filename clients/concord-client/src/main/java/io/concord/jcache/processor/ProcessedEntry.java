@@ -1,7 +1,7 @@
 package io.concord.jcache.processor;
 
 import io.concord.cache.operation.EntryState;
-import io.concord.cache.operation.ReadThrough;
+import io.concord.jcache.operation.ReadThrough;
 import java.util.Objects;
 import javax.cache.processor.EntryProcessor;
 import javax.cache.processor.EntryProcessorException;

@@ -1,0 +1,22 @@
+package io.concord.cache;
+
+import java.util.Map;
+import java.util.function.Function;
+import io.concord.cache.store.Caller;
+import java.util.Set;
+import java.util.function.IntConsumer;
+
+/**
+ * One call that reads several keys, and loads the missing ones together. It belongs to no transaction.
+ *
+ * @param loader leaves out the keys that have no value. It runs again for keys whose load by another caller has left no value
+ * @param mayWait false if the caller holds a lock that another caller's loader can need
+ * @param misses gets the number of missing keys, before any load
+ */
+public record BulkRead<K, V>(Function<Set<K>, Map<K, V>> loader, Caller caller, boolean mayWait, IntConsumer misses) {
+    /** The engine's {@link io.concord.jcache.api.CachedResults} implement this. */
+    public interface Source {
+        /** Runs the loader on this thread. Counts neither reads nor loads. */
+        <K, V> Map<K, V> getAll(Set<K> keys, Function<Set<K>, Map<K, V>> loader);
+    }
+}

@@ -1,0 +1,291 @@
+package io.concord.cache;
+
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CompletableFuture;
+import io.concord.cache.operation.Pipeline;
+import io.concord.cache.store.ResultStore.EntrySlot;
+import io.concord.cache.store.Stages;
+import java.util.Optional;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Collection;
+import io.concord.cache.store.ResultStore.LoadOwner;
+import java.util.stream.Collectors;
+import io.concord.cache.store.CallerThread;
+import io.concord.cache.store.ResultStore;
+import io.concord.jcache.api.CallContext;
+import java.util.function.Supplier;
+import java.util.Map;
+import io.concord.spi.Failures;
+import org.jspecify.annotations.Nullable;
+import java.util.LinkedHashSet;
+import java.util.concurrent.Executor;
+import java.util.List;
+import io.concord.cache.RunningLoads.Load;
+import io.concord.cache.RunningLoads.Loaded;
+
+/**
+ * Runs the single and bulk loads of one cache, so that one caller loads a missing value for all. For shared values, a {@link Claim} chooses
+ * that caller. Callers of the same instance wait for its load, and those of other instances poll. Without claims, each instance loads once.
+ */
+final class Loads {
+    /**
+     * A bulk loader holds up keys that do not depend on its own reads. So these reads never wait, and loaders cannot deadlock.
+     * Justification of the static state: the loaders of two caches can call each other.
+     */
+    private static final ThreadLocal<@Nullable Boolean> IN_BULK_LOADER = new ThreadLocal<>();
+
+    private final ResultStore store;
+    private final ResultState state;
+    private final RunningLoads running;
+
+    Loads(ResultState state) {
+        this.store = state.store;
+        this.state = state;
+        this.running = new RunningLoads(store);
+        state.changeListener = running::overtake;
+    }
+
+    /** Reads or loads one value. Call this on the caller's thread. A key that its transaction has changed shares no load. */
+    CompletionStage<Object> get(CallContext context, EntrySlot slot, Supplier<CompletionStage<Object>> loader) {
+        long since = System.nanoTime();
+        var origin = ResultCall.fixed(state, context);
+        var own = origin.ownState(slot);
+        var waiting = IN_BULK_LOADER.get() == null ? KeyRead.Waiting.FOR_ONE_KEY : KeyRead.Waiting.NEVER;
+        return origin.readOwn(own, slot).thenCompose(value -> {
+            if (value == null && !own.isChanged()) {
+                var call = new Single(new KeyRead(running, origin, slot, waiting), loader);
+                return call.ask().whenComplete((loaded, failure) -> call.end(failure == null, since));
+            }
+            store.count(value != null, since);
+            long stamp = store.stamp();
+            return value != null
+                    ? CompletableFuture.completedFuture(value)
+                    : Stages.DONE
+                            .thenComposeAsync(now -> loader.get(), slot.caller())
+                            .thenCompose(loaded -> origin.awaitedFill(slot, loaded, stamp).thenApply(kept -> loaded));
+        });
+    }
+
+    /**
+     * Loads a local value on this thread. That saves the stages of {@link #get}, which take most of its time.
+     * Returns null if another caller loads the key, or has just loaded it.
+     */
+    @Nullable Object loadAlone(CallContext context, EntrySlot slot, Supplier<Object> loader) {
+        var origin = ResultCall.fixed(state, context);
+        var load = running.new Load(origin);
+        load.thread = Thread.currentThread();
+        var identity = slot.identity();
+        if (running.byKey.computeIfAbsent(identity, free -> slot.isInMemory() ? null : load) != load) {
+            return null;
+        }
+        Object value;
+        try {
+            value = loader.get();
+            origin.awaitedFill(slot, value, load.missStamp);
+        } catch (Throwable e) {
+            load.end(identity).completeExceptionally(e);
+            throw e;
+        } finally {
+            store.count(false, load.beganNanos);
+        }
+        load.end(identity).complete(new Loaded(value, load.beganAt));
+        return value;
+    }
+
+    /** Reads or loads several values. Call this on the caller's thread. */
+    <K, V> CompletionStage<Map<K, V>> getAll(Map<K, EntrySlot> slots, BulkRead<K, V> call) {
+        var origin = new ResultCall(state, state.policy);
+        var waiting = call.mayWait() && IN_BULK_LOADER.get() == null ? KeyRead.Waiting.IN_BULK : KeyRead.Waiting.NEVER;
+        var all = slots.entrySet().stream()
+                .map(slot -> new Wanted<>(slot.getKey(), new KeyRead(running, origin, slot.getValue(), waiting)))
+                .toList();
+        var read = Pipeline.each(all, Wanted::read).thenRun(() -> call.misses().accept(open(all).size())).toCompletableFuture();
+        // Local values then load also on an interrupted thread.
+        Executor where = read.isDone() && call.caller() instanceof CallerThread ? Runnable::run : call.caller();
+        return read.thenComposeAsync(done -> resolve(open(all), call), where)
+                .whenComplete((done, failure) -> release(all))
+                .thenApply(done -> valuesOf(all));
+    }
+
+    // Justification: the cache has only values of its loader's type.
+    @SuppressWarnings("unchecked")
+    private static <K, V> Map<K, V> valuesOf(List<Wanted<K>> all) {
+        var values = new HashMap<K, V>();
+        all.forEach(wanted -> Optional.ofNullable(wanted.value).ifPresent(value -> values.put(wanted.key, (V) value)));
+        return values;
+    }
+
+    private static <K> List<Wanted<K>> open(List<Wanted<K>> all) {
+        return all.stream().filter(wanted -> !wanted.isDone).toList();
+    }
+
+    private static <K> void release(Collection<Wanted<K>> all) {
+        Pipeline.each(all, wanted -> wanted.read.claim.release());
+    }
+
+    /** Loads the keys that fall to this call, then waits for the other keys, and reads those again. */
+    private <K, V> CompletionStage<Boolean> resolve(List<Wanted<K>> missing, BulkRead<K, V> call) {
+        var loads = new LinkedHashMap<Wanted<K>, Load>();
+        var waits = new HashMap<Wanted<K>, KeyRead.Wait>();
+        for (var wanted : missing) {
+            var next = wanted.read.afterMiss(wanted.owner);
+            if (next instanceof KeyRead.Run run) {
+                loads.put(wanted, run.load());
+            } else {
+                waits.put(wanted, (KeyRead.Wait) next);
+            }
+        }
+        var loaded = loads.isEmpty() ? Stages.DONE : loadAll(loads, call);
+        return waits.isEmpty()
+                ? loaded
+                : loaded.thenCompose(done -> Stages.all(waits.entrySet(), wait -> wait.getKey().await(wait.getValue())))
+                        .thenCompose(over -> Pipeline.each(open(missing), Wanted::read))
+                        .whenCompleteAsync((read, failure) -> {}, call.caller())
+                        .thenComposeAsync(read -> resolve(open(missing), call), call.caller());
+    }
+
+    private <K, V> CompletionStage<Boolean> loadAll(Map<Wanted<K>, Load> loads, BulkRead<K, V> call) {
+        var keys = loads.keySet().stream().map(wanted -> wanted.key).collect(Collectors.toCollection(LinkedHashSet::new));
+        var values = Stages.DONE.thenApply(now -> inBulkLoader(() -> call.loader().apply(keys)));
+        // The failure for several keys, or by an interrupt, says nothing about another caller's key.
+        boolean sharesFailure = values.isCompletedExceptionally() && loads.size() == 1 && !Thread.currentThread().isInterrupted();
+        return values.thenCompose(all -> Pipeline.each(loads.entrySet(), load -> load.getKey().fill(load.getValue(), all.get(load.getKey().key))))
+                .whenComplete((filled, failure) -> {
+                    release(loads.keySet());
+                    loads.forEach((wanted, load) -> end(wanted, load, sharesFailure ? failure : null));
+                })
+                .thenApply(filled -> true);
+    }
+
+    /** The other callers of a shared value read their own copies. */
+    private void end(Wanted<?> wanted, Load load, @Nullable Throwable failure) {
+        boolean isLocal = store.isLocal();
+        if (wanted.value == null && !isLocal) {
+            state.noteUnstored(wanted.read.slot.scope());
+        }
+        var result = load.end(wanted.read.slot.identity());
+        if (failure != null || (wanted.isDone && wanted.value == null)) {
+            result.completeExceptionally(failure != null ? failure : new NoValue());
+        } else {
+            result.complete(isLocal ? new Loaded(wanted.value, load.beganAt) : Loaded.READ_AGAIN);
+        }
+    }
+
+    private static <T> T inBulkLoader(Supplier<T> loader) {
+        var outer = IN_BULK_LOADER.get();
+        IN_BULK_LOADER.set(true);
+        try {
+            return loader.get();
+        } finally {
+            if (outer == null) {
+                IN_BULK_LOADER.remove();
+            }
+        }
+    }
+
+    /** One key of {@link #getAll}. */
+    private static final class Wanted<K> {
+        final K key;
+        final KeyRead read;
+        LoadOwner owner = LoadOwner.UNDECIDED;
+        @Nullable Object value;
+        boolean isDone;
+
+        Wanted(K key, KeyRead read) {
+            this.key = key;
+            this.read = read;
+        }
+
+        private boolean found(@Nullable Object found) {
+            value = found;
+            isDone = found != null;
+            return isDone;
+        }
+
+        CompletionStage<Boolean> read() {
+            return read.claim.read().thenApply(answer -> {
+                owner = answer.loadOwner();
+                return found(answer.value());
+            });
+        }
+
+        CompletionStage<Boolean> fill(Load load, @Nullable Object loaded) {
+            isDone = loaded == null;
+            return loaded == null ? Stages.DONE : read.fill(load, loaded).thenApply(kept -> found(kept.value()));
+        }
+
+        CompletionStage<Boolean> await(KeyRead.Wait wait) {
+            return wait.value().get().thenApply(shared -> found(shared.orElse(null))).exceptionallyCompose(failure -> {
+                isDone = Failures.cause(failure) instanceof NoValue;
+                return isDone ? Stages.DONE : CompletableFuture.failedFuture(failure);
+            });
+        }
+    }
+
+    /** One call of {@link #get}. */
+    private final class Single {
+        private final KeyRead read;
+        private final Supplier<CompletionStage<Object>> loader;
+        private boolean loaded;
+        private boolean detached;
+
+        Single(KeyRead read, Supplier<CompletionStage<Object>> loader) {
+            this.read = read;
+            this.loader = loader;
+        }
+
+        /** After a miss, the caller's own step completes the stage. A nested stage would leave that to the thread of the answer. */
+        CompletionStage<Object> ask() {
+            var asked = read.claim.read();
+            Executor next = step -> {
+                if (asked.join().value() != null) {
+                    step.run();
+                } else {
+                    read.slot.caller().execute(step);
+                }
+            };
+            return asked.thenComposeAsync(
+                    answer -> answer.value() != null ? CompletableFuture.completedFuture(answer.value()) : missed(answer.loadOwner()),
+                    next);
+        }
+
+        private CompletionStage<Object> missed(LoadOwner owner) {
+            if (read.isRecursive()) {
+                loaded = true;
+                return loader.get();
+            }
+            var next = read.afterMiss(owner);
+            return next instanceof KeyRead.Wait wait
+                    ? wait.value().get().thenCompose(value -> value.isPresent() ? CompletableFuture.completedFuture(value.get()) : ask())
+                    : run(((KeyRead.Run) next).load());
+        }
+
+        private CompletionStage<Object> run(Load load) {
+            loaded = true;
+            load.thread = Thread.currentThread();
+            var loading = Stages.of(loader);
+            load.thread = null;
+            // Without the claim, another instance may store its value first, and the caller must get that one.
+            var alone = read.claim.isHeld();
+            var sent = loading.thenApply(value -> read.fill(load, value));
+            sent.thenCompose(kept -> kept).handle((value, failure) -> {
+                read.claim.release();
+                var result = load.end(read.slot.identity());
+                return failure == null ? result.complete(value) : result.completeExceptionally(failure);
+            });
+            return sent.handle((kept, failure) -> failure == null && alone && state.detach(kept, load.stamp))
+                    .thenCompose(early -> {
+                        detached = early;
+                        return early ? loading : load.result.thenApply(Loaded::value);
+                    });
+        }
+
+        void end(boolean succeeded, long sinceNanos) {
+            store.count(succeeded && !loaded, sinceNanos);
+            if (!detached) {
+                read.claim.release();
+            }
+        }
+    }
+}

@@ -1,0 +1,82 @@
+package io.concord.cache;
+
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CompletableFuture;
+import io.concord.cache.store.ResultStore;
+import io.concord.cache.store.Scope;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+import java.util.Set;
+/** The loads of one cache that are under way in this instance. Thread-safe. */
+final class RunningLoads {
+    /** By {@link io.concord.cache.store.ResultStore.EntrySlot#identity}. */
+    final Map<Object, Load> byKey = new ConcurrentHashMap<>();
+
+    /** Advances when a load begins, is sent and ends. It orders these events and the beginnings of calls. */
+    final AtomicLong clock = new AtomicLong();
+
+    private final ResultStore store;
+
+    /**
+     * @param value null if the waiting callers must read the cache again
+     * @param currentAt the value is right for all calls that began before this time of the clock
+     */
+    record Loaded(@Nullable Object value, long currentAt) {
+        static final Loaded READ_AGAIN = new Loaded(null, 0);
+    }
+
+    /** One run of a loader for one key. */
+    final class Load {
+        final long missStamp = store.stamp();
+        final long stamp;
+
+        /** Precedes all calls if the data can be older than the load. */
+        final long beganAt;
+
+        final long beganNanos = store.nanoTime();
+        final CompletableFuture<Loaded> result = new CompletableFuture<>();
+        volatile @Nullable Thread thread;
+
+        /** Guarded by this. */
+        boolean overtaken;
+
+        Load(ResultCall origin) {
+            stamp = origin.aged(missStamp);
+            long now = clock.incrementAndGet();
+            beganAt = origin.call().oldestData().isPresent() ? -1 : now;
+        }
+
+        long ageNanos() {
+            return store.nanoTime() - beganNanos;
+        }
+
+        /** Lets no further caller join. Returns the result, which the caller must complete. */
+        CompletableFuture<Loaded> end(Object identity) {
+            clock.incrementAndGet();
+            byKey.remove(identity, this);
+            return result;
+        }
+    }
+
+    RunningLoads(ResultStore store) {
+        this.store = store;
+    }
+
+    /** Keeps the loads under way from storing their values, and later calls from joining them. */
+    void overtake(Scope scope) {
+        for (var entry : scope instanceof Scope.One one ? identities(one) : byKey.keySet()) {
+            var load = byKey.remove(entry);
+            if (load != null) {
+                synchronized (load) {
+                    load.overtaken = true;
+                }
+            }
+        }
+    }
+
+    private static Set<Object> identities(Scope.One scope) {
+        var local = scope.local();
+        return local == null ? Set.of(scope) : Set.of(scope, local);
+    }
+}

@@ -1,0 +1,130 @@
+package io.concord.cache.operation;
+
+import java.time.Duration;
+import io.concord.cache.setup.ExpiryRules;
+import java.util.function.LongFunction;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CompletableFuture;
+import io.concord.core.model.Key;
+import io.concord.core.model.Precondition;
+import io.concord.cache.statistics.CacheStatistics;
+import io.concord.core.model.Tags;
+import io.concord.cache.store.Caller;
+import io.concord.cache.internal.DirectMisses;
+import java.util.function.Supplier;
+import io.concord.core.protocol.client.CacheCounts.Count;
+import io.concord.core.model.KeyRange;
+import io.concord.cache.near.LocalCopies;
+import org.jspecify.annotations.Nullable;
+import java.lang.reflect.Type;
+
+/**
+ * The entries of one cache, with their expiry, statistics and listeners. It knows neither a loader nor a writer.
+ *
+ * @param delivered completes once the synchronous listeners were notified of everything up to a revision
+ * @param timeout how long an operation may be retried because other writers change the entry first
+ * @param misses those after which a put counts as a load
+ */
+public record CacheEntries<K, V>(
+        Arguments<K, V> arguments,
+        EntryStore<K, V> store,
+        Supplier<ExpiryRules> rules,
+        CacheStatistics statistics,
+        LongFunction<CompletionStage<Void>> delivered,
+        Duration timeout,
+        DirectMisses misses) {
+    public ExpiryRules expiry() {
+        return rules.get();
+    }
+
+    public CacheEntries<K, V> with(EntryStore<K, V> other) {
+        return new CacheEntries<>(arguments, other, rules, statistics, delivered, timeout, misses);
+    }
+
+    /** Returns a copy that counts only for operators, for an adapter that keeps JCache's statistics itself. */
+    public CacheEntries<K, V> withOwnStatistics() {
+        return new CacheEntries<>(arguments, store, rules, new CacheStatistics(statistics.activity()), delivered, timeout, new DirectMisses());
+    }
+
+    public EntryStore.Access<K, V> on(Caller where) {
+        return store.on(where, timeout);
+    }
+
+    /** Checks and encodes a value. The result of a cached method has a {@code resultType}, and must come back equal. */
+    public Content encoded(Key name, K key, V value, Tags tags, @Nullable Type resultType) {
+        arguments.value(value);
+        var encoded = resultType == null ? store.values().encode(value) : store.values().encodeResult(value, resultType);
+        return new Content(store.keys().beside(name, key, encoded), tags);
+    }
+
+    /** Like {@link #read(Key, Caller)}, and lets the near cache find the entry by the application's key. */
+    public CompletionStage<EntryState<V>> read(K key, Key name, Caller where) {
+        return read(name, where).thenApply(state -> {
+            if (state.isPresent() && store.near() instanceof LocalCopies copies && expiry().ignoresReads()) {
+                copies.alias(name, key);
+            }
+            return state;
+        });
+    }
+
+    /** Reads an entry and applies the access expiry. Reads from memory only if there is no access expiry. Counts nothing. */
+    public CompletionStage<EntryState<V>> read(Key name, Caller where) {
+        var access = on(where);
+        if (expiry().isFixed()) {
+            return expiry().fixedForAccess().map(ttl -> access.getAndTouch(name, ttl)).orElseGet(() -> access.read(name));
+        }
+        return access.readFromCluster(name).thenCompose(state -> touched(name, state, where));
+    }
+
+    /** Applies the access expiry, and then completes with the same entry. */
+    public CompletionStage<EntryState<V>> touched(Key name, EntryState<V> state, Caller where) {
+        var step = state.isPresent() ? Step.touch(state, expiry().forAccess()) : Step.leave();
+        if (step instanceof Step.Touch touch) {
+            return on(where).touch(name, state.unchanged(), touch.expiry()).thenApply(done -> state);
+        }
+        if (step instanceof Step.Remove) {
+            return on(where).delete(name, state.unchanged(), false).thenApply(done -> state);
+        }
+        return CompletableFuture.completedFuture(state);
+    }
+
+    /** Removes an entry for the application. Completes with whether there was one. */
+    public CompletionStage<Boolean> remove(Key name, Caller where) {
+        return countingRemoval(() -> on(where).delete(name, Precondition.none(), store.unreadableIsMiss()));
+    }
+
+    /** Like {@link #remove}, for a caller that sends the request itself. */
+    public CompletionStage<Boolean> countingRemoval(Supplier<CompletionStage<WriteResult<V>>> deletion) {
+        statistics.activity().add(Count.REMOVED, 1);
+        long since = System.nanoTime();
+        return onceNotified(deletion.get().thenApply(written -> {
+            statistics.removals(hasRemoved(written) ? 1 : 0, since);
+            return new OperationResult<>(hasRemoved(written), written.changed() ? written.revision() : 0);
+        }));
+    }
+
+    /** Returns whether an entry was removed that existed for the application. */
+    public boolean hasRemoved(WriteResult<V> written) {
+        return written.changed() && (!store.unreadableIsMiss() || written.before().isPresent());
+    }
+
+    /** Removes the entries of a range in one operation, and completes with their number. */
+    public CompletionStage<Long> removeAll(KeyRange range, Caller where) {
+        if (range.isAll()) {
+            misses.forget();
+        }
+        statistics.activity().add(Count.CLEARS, 1);
+        long since = System.nanoTime();
+        return onceNotified(on(where).deleteAll(range, false).thenApply(deleted -> {
+            statistics.removals(deleted.count(), since);
+            return new OperationResult<>(deleted.count(), deleted.count() == 0 ? 0 : deleted.revision());
+        }));
+    }
+
+    /** Returns the result once the synchronous listeners were notified of the change. */
+    public <R> CompletionStage<R> onceNotified(CompletionStage<OperationResult<R>> done) {
+        return done.thenCompose(change -> change.revision() == 0
+                ? CompletableFuture.completedFuture(change.result())
+                : delivered.apply(change.revision()).thenApply(notified -> change.result()));
+    }
+}

@@ -1,0 +1,94 @@
+package io.concord.jcache.operation;
+
+import io.concord.cache.operation.CacheEntries;
+import io.concord.cache.operation.EntryStore;
+import io.concord.cache.operation.Arguments;
+import io.concord.cache.setup.ExpiryRules;
+import io.concord.cache.internal.DirectMisses;
+import io.concord.cache.statistics.CacheStatistics;
+import java.time.Duration;
+import java.util.Collection;
+
+/**
+ * The components that the operations of one cache use.
+ *
+ * @param lanes order the changes of a key through the writer
+ */
+public record CacheWiring<K, V>(CacheEntries<K, V> entries, ReadThrough<K, V> loader, WriteThrough<K, V> writer, KeyLanes lanes, OperationState state) {
+    private static final int CALLERS_MAX = 8;
+
+    public Arguments<K, V> arguments() {
+ return entries.arguments();
+ }
+
+public EntryStore<K, V> store() {
+ return entries.store();
+ }
+
+public ExpiryRules expiry() {
+ return entries.expiry();
+ }
+
+public CacheStatistics statistics() {
+ return entries.statistics();
+ }
+
+public Duration timeout() {
+ return entries.timeout();
+ }
+
+public boolean readsThrough() {
+ return loader.onMiss() && loader.isConfigured();
+ }
+
+ /** Returns the misses after which a put counts as a load. */
+    public DirectMisses misses() {
+        return entries.misses();
+    }
+
+    /** Returns whether the cache may drop a put that follows a miss. A writer makes each put a change. */
+    boolean putsCanBeLoads() {
+        return store().opening().isEvictable() && !writer.isConfigured();
+    }
+
+    /**
+     * Notes a hit of this thread. Its next put is then an update, for example of a counter, and must not be dropped. The exception is
+     * the read by which a library's own put, such as Shiro's, gets the previous value.
+     */
+    public void hit(Object key) {
+        if (entries.misses().find(key) != null && !isCalledByPut()) {
+            entries.misses().forget(key);
+        }
+    }
+
+    private static boolean isCalledByPut() {
+        return StackWalker.getInstance()
+                .walk(frames -> frames.limit(CALLERS_MAX)
+                        .anyMatch(frame -> frame.getMethodName().equals("put")));
+    }
+
+    /** Remembers misses of this thread for the puts that may follow. */
+    public void missed(Collection<?> keys) {
+        long stamp = store().connection().stamp();
+        if (stamp != 0 && putsCanBeLoads()) {
+            entries.misses().missedAll(keys, stamp);
+        }
+    }
+
+    /** Returns a copy for an operation that treats an undecodable value as a miss, whatever the setting. */
+    public CacheWiring<K, V> withUnreadableAsMiss() {
+        return with(store().withUnreadableAsMiss());
+    }
+
+    public CacheWiring<K, V> with(EntryStore<K, V> other) {
+        return new CacheWiring<>(
+                entries.with(other), loader, writer, lanes, state);
+    }
+
+    /** Returns a copy without a loader and a writer. Its statistics count only for operators. */
+    public CacheWiring<K, V> withoutIntegration() {
+        return new CacheWiring<>(entries.withOwnStatistics(), new ReadThrough<>(null, false, statistics().activity()), new WriteThrough<>(null, lanes), lanes, new OperationState());
+    }
+
+    
+}

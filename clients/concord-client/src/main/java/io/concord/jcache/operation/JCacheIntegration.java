@@ -1,0 +1,77 @@
+package io.concord.jcache.operation;
+
+import java.util.concurrent.CompletionStage;
+import io.concord.cache.operation.Content;
+import io.concord.cache.operation.EntryState;
+import io.concord.core.model.Key;
+import io.concord.core.model.Tags;
+import io.concord.cache.store.Caller;
+import io.concord.cache.operation.CacheEntries;
+import io.concord.cache.operation.Integration;
+import io.concord.core.model.KeyRange;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+import java.lang.reflect.Type;
+
+/** Lets cached methods use the loader, the writer and the expiry policy of their cache. */
+public record JCacheIntegration(CacheWiring<Object, Object> wiring, Caller steps) implements Integration {
+    // Justification: each operation checks the types of its key and value.
+    @SuppressWarnings("unchecked")
+    public static JCacheIntegration of(CacheWiring<?, ?> wiring, Executor steps) {
+        return new JCacheIntegration((CacheWiring<Object, Object>) wiring, steps::execute);
+    }
+
+    private Call<Object, Object> call() {
+        return new Call<>(wiring, steps);
+    }
+
+    @Override
+    public CacheEntries<Object, Object> entries() {
+        return wiring.entries();
+    }
+
+    @Override
+    public boolean readsThrough() {
+        return wiring.readsThrough();
+    }
+
+    @Override
+    public boolean hasWriter() {
+        return wiring.writer().isConfigured();
+    }
+
+    @Override
+    public Key name(Object key) {
+        return call().name(key);
+    }
+
+    @Override
+    public CompletionStage<EntryState<Object>> readThrough(Object key, Key name, Caller caller, @Nullable Type resultType) {
+        return new Reads<>(new Call<>(wiring.with(wiring.store().expecting(resultType)), caller)).read(key, name);
+    }
+
+    @Override
+    public void filled(Object key, Object value) {
+        wiring.writer().write(key, value);
+    }
+
+    @Override
+    public CompletionStage<?> put(Object key, Key name, Object value, Content content) {
+        return new Writes<>(call()).put(new Writes.Encoded<>(key, name, content), value);
+    }
+
+    @Override
+    public CompletionStage<Boolean> putIfAbsent(Object key, Object value, Tags tags, boolean replacesUndecodable) {
+        return new Conditions<>(replacesUndecodable ? new Call<>(wiring.withUnreadableAsMiss(), steps) : call()).putIfAbsent(key, value, tags);
+    }
+
+    @Override
+    public CompletionStage<Boolean> remove(Object key, Key name) {
+        return new Removals<>(call()).removeNamed(key, name);
+    }
+
+    @Override
+    public CompletionStage<Long> removeAll(KeyRange range) {
+        return new Removals<>(call()).removeAll(range);
+    }
+}

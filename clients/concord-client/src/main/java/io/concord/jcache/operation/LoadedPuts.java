@@ -1,0 +1,80 @@
+package io.concord.jcache.operation;
+
+import io.concord.cache.operation.Content;
+import io.concord.cache.operation.EntryState;
+import io.concord.cache.operation.Step;
+import io.concord.cache.operation.WriteResult;
+import io.concord.cache.operation.OpeningRequest;
+import io.concord.core.model.Expiry;
+import io.concord.core.model.Key;
+import io.concord.core.model.Precondition;
+import io.concord.core.protocol.ErrorCode;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * Puts that follow a miss of their thread in an evictable cache. Such a value may be a slow load, so it is stored only if its key has
+ * not changed since the miss. It may also be a change, so no other value stays in its place.
+ */
+record LoadedPuts<K, V>(Call<K, V> call) {
+
+    /** Completes with the entry that was there before. An undecodable one counts as absent. */
+    CompletionStage<WriteResult<V>> put(Writes.Encoded<K> entry, Expiry expiry, long stamp) {
+        return call.lenient()
+                .fill(entry.name(), new Step.Fill(entry.content(), expiry, stamp), Precondition.none())
+                .thenCompose(written ->
+                        written.changed() ? CompletableFuture.completedFuture(written) : removeOther(entry, written));
+    }
+
+    /** Stores the load of an absent key. An entry that has appeared since may be an older load or a newer put, so an evictable cache keeps neither value. */
+    CompletionStage<WriteResult<V>> addOrRemove(Writes.Encoded<K> entry, Step.Fill fill) {
+        return call.lenient()
+                .create(entry.name(), fill, Precondition.absent())
+                .thenCompose(written -> written.changed() || !call.wiring().putsCanBeLoads()
+                        ? CompletableFuture.completedFuture(written)
+                        : removeOther(entry, written));
+    }
+
+    /** A removal also refuses the other loads under way. So an equal entry stays, and an absent one is removed only beside a loader. */
+    private CompletionStage<WriteResult<V>> removeOther(Writes.Encoded<K> entry, WriteResult<V> refused) {
+        return call.access()
+                .readEncoded(entry.name())
+                .thenComposeAsync(
+                        found -> found.entry()
+                                        .map(other -> !new Content(other.value(), other.tags()).equals(entry.content()))
+                                        .orElse(call.wiring().loader().onMiss())
+                                ? remove(entry)
+                                : CompletableFuture.completedFuture(refused),
+                        call.where());
+    }
+
+    /** A token that may not delete can only overwrite the entry. */
+    private CompletionStage<WriteResult<V>> remove(Writes.Encoded<K> entry) {
+        return call.lenient()
+                .delete(entry.name(), Precondition.none(), true)
+                .exceptionallyCompose(failure -> OpeningRequest.isRefused(failure, ErrorCode.FORBIDDEN)
+                        ? call.lenient()
+                                .put(
+                                        entry.name(),
+                                        entry.content(),
+                                        Precondition.none(),
+                                        call.wiring().expiry().forCreation().orElseGet(() -> Expiry.after(1)),
+                                        true)
+                        : CompletableFuture.failedFuture(failure));
+    }
+
+    /** Stores the value if there is no entry. The caller must then evict the local values of the key. */
+    CompletionStage<WriteResult<V>> add(Writes.Encoded<K> entry, long stamp) {
+        var fill = new Step.Fill(entry.content(), call.wiring().expiry().fixedForWrite(), stamp);
+        return call.lenient().fill(entry.name(), fill, Precondition.absent());
+    }
+
+    /** Completes with the existing entry, if there is one. A dropped value counts as stored and evicted at once. */
+    CompletionStage<WriteResult<V>> putIfAbsent(Key name, Step.Fill fill, EntryState<V> seen) {
+        return call.access().create(name, fill, seen.unchanged()).thenCompose(written -> {
+            var other = written.before();
+            boolean isUndecodable = !written.changed() && !other.isPresent() && other.revision() != seen.revision();
+            return isUndecodable ? putIfAbsent(name, fill, other) : CompletableFuture.completedFuture(written);
+        });
+    }
+}

@@ -1,0 +1,39 @@
+package io.concord.jcache.operation;
+
+import io.concord.core.model.Namespace;
+import java.util.concurrent.TimeUnit;
+import io.concord.jcache.api.ResultPolicy;
+import io.concord.cache.operation.OpeningRequest;
+import io.concord.core.model.InvalidValueException;
+import io.concord.core.protocol.ErrorCode;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.CompletionException;
+/** Lets a read return its loaded value if the cache has no room for it. All other failures reach the caller. */
+public final class ReadThroughPolicy implements ResultPolicy {
+    private static final System.Logger LOG = System.getLogger(ReadThrough.class.getName());
+
+    private final Namespace cache;
+    private final AtomicLong warnedMinute = new AtomicLong(Long.MIN_VALUE);
+
+    public ReadThroughPolicy(Namespace cache) {
+        this.cache = cache;
+    }
+
+    @Override
+    public void notStored(Throwable failure) {
+        if (!lacksRoom(failure)) {
+            throw new CompletionException(failure);
+        }
+        long minute = TimeUnit.NANOSECONDS.toMinutes(System.nanoTime());
+        if (warnedMinute.getAndSet(minute) != minute) {
+            LOG.log(System.Logger.Level.WARNING, "cache '" + cache + "': a loaded value is not cached: " + failure.getMessage());
+        }
+    }
+
+    /** The codec already refuses a value that no cluster accepts. */
+    private static boolean lacksRoom(Throwable failure) {
+        return OpeningRequest.isRefused(failure, ErrorCode.STORAGE_FULL)
+                || OpeningRequest.isRefused(failure, ErrorCode.TOO_LARGE)
+                || failure.getCause() instanceof InvalidValueException;
+    }
+}

@@ -1,0 +1,111 @@
+package io.concord.jcache.operation;
+
+import java.util.function.Function;
+import io.concord.cache.BulkRead;
+import io.concord.cache.operation.EntryState;
+import io.concord.cache.operation.EntryStore;
+import io.concord.cache.operation.Pipeline;
+import io.concord.core.model.Key;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * Reads, including their access expiry, read-through and statistics. Reads are linearizable, except those that a near cache
+ * answers within a bound of staleness.
+ */
+public record Reads<K, V>(Call<K, V> call) {
+
+    /**
+     * Returns whether there is an entry. Reads from the same place as {@link #read}, so that the two agree within a bound of
+     * staleness.
+     */
+    public CompletionStage<Boolean> containsKey(K key) {
+        var name = call.name(key);
+        if (call.wiring().expiry().ignoresReads()) {
+            return call.access().exists(name);
+        }
+        return call.wiring().store().unreadableIsMiss()
+                ? call.access().readFromCluster(name).thenApply(EntryState::isPresent)
+                : call.access().existsInCluster(name);
+    }
+
+    
+
+    /** Returns the entry; if there is none, the value from the loader. */
+    public CompletionStage<EntryState<V>> read(K key) {
+        return read(key, call.name(key));
+    }
+
+    public CompletionStage<EntryState<V>> read(K key, Key name) {
+        if (call.wiring().readsThrough()) {
+            return readThrough(Map.of(key, name), one -> Collections.singletonMap(key, call.wiring().loader().load(key)))
+                    .thenApply(values -> new EntryState<>(values.values().stream().findAny().orElse(null), 0, 0));
+        }
+        long since = System.nanoTime();
+        return call.wiring().entries().read(key, name, call.where()).thenApply(state -> {
+            call.wiring().statistics().get(state.isPresent(), since);
+            return state;
+        });
+    }
+
+    /** A processor or a writer holds its key, so its reads do not wait for other loads. */
+    private CompletionStage<Map<K, V>> readThrough(Map<K, Key> names, Function<Set<K>, Map<K, V>> loader) {
+        long since = System.nanoTime();
+        var wiring = call.wiring();
+        var read = new BulkRead<>(loader, call.where(), !wiring.lanes().isBusy(), misses -> wiring.statistics().gets(names.size() - misses, misses, since));
+        return wiring.state().loads().getAll(names, wiring.store().resultType(), read);
+    }
+
+    /** Returns the entry without calling the loader. */
+    public CompletionStage<EntryState<V>> readStored(K key) {
+        long since = System.nanoTime();
+        return readAndTouch(call.name(key)).thenApply(state -> {
+            call.wiring().statistics().get(state.isPresent(), since);
+            return state;
+        });
+    }
+
+    /** Returns the existing entries, and the values from the loader for the other keys. */
+    public CompletionStage<Map<K, V>> getAll(Set<? extends K> keys) {
+        call.wiring().arguments().keys(keys);
+        var names = new HashMap<K, Key>();
+        keys.forEach(key -> names.put(key, call.name(key)));
+        if (call.wiring().readsThrough()) {
+            return readThrough(names, call.wiring().loader()::loadAll);
+        }
+        long since = System.nanoTime();
+        return Pipeline.each(
+                        names.entrySet(),
+                        name -> readAndTouch(name.getValue()).thenApply(state -> Map.entry(name.getKey(), state)))
+                .thenApply(all -> {
+                    var found = values(all);
+                    call.wiring().statistics().gets(found.size(), all.size() - found.size(), since);
+                    return found;
+                });
+    }
+
+    private Map<K, V> values(Collection<Map.Entry<K, EntryState<V>>> entries) {
+        var found = new HashMap<K, V>();
+        for (var entry : entries) {
+            var value = entry.getValue().value();
+            if (value != null) {
+                found.put(entry.getKey(), value);
+            }
+        }
+        return found;
+    }
+
+    private CompletionStage<EntryState<V>> readAndTouch(Key name) {
+ return call.wiring().entries().read(name, call.where());
+ }
+
+    /** Counts an entry that an iterator returns as a hit, and applies the access expiry. */
+    public CompletionStage<EntryState<V>> iterated(EntryStore.KeyedState<K, V> entry) {
+        call.wiring().statistics().get(true, System.nanoTime());
+        return call.wiring().entries().touched(entry.name(), entry.state(), call.where());
+ }
+}

@@ -1,0 +1,195 @@
+package io.concord.jcache.operation;
+
+import io.concord.cache.operation.EntryState;
+import io.concord.cache.operation.OperationResult;
+import io.concord.cache.operation.Pipeline;
+import io.concord.cache.operation.Step;
+import io.concord.cache.operation.WriteResult;
+import io.concord.cache.operation.OpeningRequest;
+import io.concord.cache.store.Stages;
+import io.concord.core.model.CacheKeys;
+import io.concord.core.model.Key;
+import io.concord.core.model.KeyRange;
+import io.concord.core.model.Precondition;
+import io.concord.core.protocol.ErrorCode;
+import io.concord.core.protocol.client.CacheCounts.Count;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Removals of one entry, of many and of all.
+ *
+ * <p>Removing all entries or a range is one operation of the store, which also counts undecodable entries. With a writer,
+ * {@code removeAll()} first lists the keys, because the writer receives each.
+ */
+public record Removals<K, V>(Call<K, V> call) {
+
+    public CompletionStage<Boolean> remove(K key) {
+        return removeNamed(key, call.nameToChange(key));
+    }
+
+    CompletionStage<Boolean> removeNamed(K key, Key name) {
+ return call.wiring().entries().countingRemoval(() -> call.inTurn(List.of(name), turn -> {
+            call.wiring().writer().delete(key);
+            turn.written(List.of(name));
+            return new Removals<>(turn).delete(name);
+ }));
+    }
+
+    /**
+     * Completes with the removed entry. If decoding the entry fails, the entry is not removed, because its value would be lost.
+     */
+    public CompletionStage<EntryState<V>> getAndRemove(K key) {
+        count(Count.REMOVED, 1);
+        long since = System.nanoTime();
+        var removed = call.updateInTurn(call.nameToChange(key), state -> {
+            call.wiring().writer().delete(key);
+            return new Decision<>(new Step.Remove(), state);
+        });
+        return call.onceNotified(removed.thenApply(done -> {
+            call.wiring().statistics().get(done.result().isPresent(), since);
+            call.wiring().statistics().removals(done.result().isPresent() ? 1 : 0, since);
+            return done;
+        }));
+    }
+
+    /**
+     * Removes an entry. Requests the previous value only if an undecodable one counts as a miss, because that must be checked.
+     */
+    private CompletionStage<WriteResult<V>> delete(Key name) {
+        var writing = call.writing();
+        CompletionStage<?> ready = writing == null ? Stages.DONE : writing.whenClaimed();
+        return ready.thenCompose(now -> call.access()
+                        .delete(name, Precondition.none(), call.wiring().store().unreadableIsMiss()))
+                .thenApply(deleted -> {
+                    call.stored(name);
+                    return deleted;
+                });
+    }
+
+    
+
+    /** Removes the entry if it has this value. */
+    public CompletionStage<Boolean> remove(K key, V expected) {
+        call.wiring().arguments().value(expected);
+        long since = System.nanoTime();
+        var statistics = call.wiring().statistics();
+        var done = call.<Match>updateIf(call.name(key), state -> expected.equals(state.value()), state -> {
+            if (!expected.equals(state.value())) {
+                return new Decision<>(
+                        state.isPresent()
+                                ? Step.touch(state, call.wiring().expiry().forAccess())
+                                : Step.leave(),
+                        state.isPresent() ? Match.OTHER : Match.NONE);
+            }
+            call.wiring().writer().delete(key);
+            return new Decision<>(Step.remove(state), Match.EQUAL);
+        });
+        return call.onceNotified(done.thenApply(change -> {
+            statistics.get(change.result() != Match.NONE, since);
+            count(Count.REMOVED, change.result() == Match.EQUAL ? 1 : 0);
+            statistics.removals(change.result() == Match.EQUAL ? 1 : 0, since);
+            return new OperationResult<>(change.result() == Match.EQUAL, change.revision());
+        }));
+    }
+
+    private enum Match {
+        NONE,
+        OTHER,
+        EQUAL
+    }
+
+    /**
+     * Removes these entries. If the writer fails for some of them, removes only the others, and then fails with the writer's
+     * exception.
+     */
+    public CompletionStage<Long> removeAll(Set<? extends K> keys) {
+        count(Count.REMOVED, keys.size());
+        long since = System.nanoTime();
+        var names = new HashMap<K, Key>();
+        keys.forEach(key -> names.put(key, call.nameToChange(key)));
+        return removedThrough(names, since);
+    }
+
+    /**
+     * Removes all entries of a range in one operation. With a writer, reads their keys first and removes those, because the
+     * writer must receive each key.
+     */
+    public CompletionStage<Long> removeAll(KeyRange range) {
+        if (!call.wiring().writer().isConfigured()) {
+            return call.wiring().entries().removeAll(range, call.where());
+        }
+        count(Count.CLEARS, 1);
+        long since = System.nanoTime();
+        return refuseRunningLoads()
+                .thenCompose(refused -> allNames(new HashMap<>(), range, null))
+                .thenCompose(names -> removedThrough(names, since));
+    }
+
+    /** A key that is being loaded is in no list of the entries. A token for only some keys cannot refuse its load. */
+    private CompletionStage<Boolean> refuseRunningLoads() {
+        return call.access()
+                .deleteAll(CacheKeys.LOCAL_VALUES, true)
+                .thenApply(deleted -> true)
+                .exceptionallyCompose(failure -> OpeningRequest.isRefused(failure, ErrorCode.FORBIDDEN)
+                        ? Stages.DONE
+                        : CompletableFuture.failedFuture(failure));
+    }
+
+    /** Removes all entries in one operation, without notifying listeners or the writer. */
+    public CompletionStage<Long> clear() {
+        call.wiring().misses().forget();
+        count(Count.CLEARS, 1);
+        return call.access().deleteAll(KeyRange.ALL, true).thenApply(deleted -> deleted.count());
+    }
+
+    /**
+     * Like {@link #removeAll(KeyRange)}, for the entries whose keys are lists that begin with these elements and have at least
+     * one more.
+     */
+    public CompletionStage<Long> removeAllBeginning(List<?> elements) {
+        return removeAll(KeyRange.prefix(call.wiring().store().keys().beginning(elements)));
+    }
+
+    private CompletionStage<Map<K, Key>> allNames(Map<K, Key> names, KeyRange range, @Nullable Key after) {
+        return call.access().page(range, after).thenCompose(page -> {
+            page.entries().forEach(entry -> names.put(entry.key(), entry.name()));
+            return page.more() ? allNames(names, range, page.last()) : CompletableFuture.completedFuture(names);
+        });
+    }
+
+    private CompletionStage<Long> removedThrough(Map<K, Key> names, long since) {
+        return call.partOnceNotified(call.inTurn(names.values(), turn -> {
+            var taken = call.wiring().writer().deleteAll(names.keySet());
+            names.keySet().retainAll(taken.done());
+            turn.written(names.values());
+            return new Removals<>(turn)
+                    .removedAll(names.values(), since)
+                    .thenApply(done -> new Call.Part<>(done, taken.failure()));
+        }));
+    }
+
+    private CompletionStage<OperationResult<Long>> removedAll(Collection<Key> names, long since) {
+        return Pipeline.each(names, name -> delete(name)).thenApply(all -> {
+            var removed = all.stream().filter(call.wiring().entries()::hasRemoved).count();
+            call.wiring().statistics().removals(removed, since);
+            return new OperationResult<>(
+                    removed,
+                    all.stream()
+                            .filter(WriteResult::changed)
+                            .mapToLong(WriteResult::revision)
+                            .max()
+                            .orElse(0));
+        });
+    }
+
+    private void count(Count count, long number) {
+        call.wiring().statistics().activity().add(count, number);
+    }
+}
