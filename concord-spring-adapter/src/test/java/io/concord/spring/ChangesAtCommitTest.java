@@ -234,7 +234,7 @@ class ChangesAtCommitTest extends TransactionalShops {
 
     @Test
     void a_rollback_that_drops_mere_loads_names_the_remedy_once() {
-        try (var log = new LogLines("io.concord.cache.ResultState")) {
+        try (var log = new LogLines("io.concord.cache.WriteOrder")) {
             for (int id : List.of(1, 2)) {
                 assertThatThrownBy(() -> here.evict(0, () -> {
                             here.price(id);

@@ -1,7 +1,7 @@
 package io.concord.cache;
 
 import io.concord.cache.store.Relay;
-import io.concord.cache.store.ResultStore;
+import io.concord.cache.store.Backend;
 import io.concord.cache.store.Scope;
 import io.concord.cache.store.Stages;
 import java.util.ArrayList;
@@ -30,7 +30,7 @@ final class Batches {
      * @param needsLog whether it cannot be a notice, even in a relayed cache
      * @param request must start its write on the calling thread
      */
-    record Eviction(ResultStore store, Scope scope, boolean needsLog, Supplier<CompletionStage<?>> request) {
+    record Eviction(Backend store, Scope scope, boolean needsLog, Supplier<CompletionStage<?>> request) {
         @Nullable Relay relay() {
             return needsLog || scope instanceof Scope.Tagged ? null : store.relay();
         }

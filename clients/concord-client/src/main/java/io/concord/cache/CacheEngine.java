@@ -1,8 +1,9 @@
 package io.concord.cache;
 
+import io.concord.cache.store.Caller;
 import java.util.concurrent.CompletionStage;
 import io.concord.core.model.Key;
-import io.concord.cache.store.ResultStore.EntrySlot;
+import io.concord.cache.store.Backend.EntrySlot;
 import java.util.HashMap;
 import io.concord.cache.shared.SharedSlot;
 import io.concord.cache.operation.CacheEntries;
@@ -12,11 +13,11 @@ import java.lang.reflect.Type;
 import io.concord.cache.setup.ExpiryRules;
 import io.concord.settings.CacheSetting;
 import io.concord.cache.internal.Availability;
-import io.concord.cache.local.LocalCaches;
-import io.concord.cache.local.LocalEntries;
+import io.concord.cache.local.LocalConnection;
+import io.concord.cache.local.LocalBackend;
 import io.concord.cache.local.LocalSearch;
 import io.concord.cache.local.Subscription;
-import io.concord.cache.operation.ClusterEntries;
+import io.concord.cache.operation.ClusterBackend;
 import io.concord.cache.operation.NearReads;
 import io.concord.cache.setup.SetupResolver;
 import io.concord.cache.shared.SharedValues;
@@ -38,7 +39,7 @@ public final class CacheEngine {
     private final ConcordCache<?, ?> cache;
     private final CacheEntries<?, ?> entries;
     private final SetupResolver settings;
-    private final LocalCaches localCaches;
+    private final LocalConnection localCaches;
     private final EvictionRetries evictionRetries;
     private final Availability.Connection waits;
     private volatile @Nullable Subscription subscription;
@@ -48,7 +49,7 @@ public final class CacheEngine {
             ConcordCache<?, ?> cache,
             CacheEntries<?, ?> entries,
             SetupResolver settings,
-            LocalCaches localCaches,
+            LocalConnection localCaches,
             EvictionRetries evictionRetries,
             Availability.Connection waits) {
         this.cache = cache;
@@ -68,10 +69,10 @@ public final class CacheEngine {
     public CachedResults results(
             ResultPolicy policy, Integration integration, NearReads<Object> copies, ExpiryRules expiry) {
  var setup = settings.ofLocalValues();
-        var cluster = new ClusterEntries(
+        var cluster = new ClusterBackend(
                 cache, integration, policy.keyPrefix(), localCaches.stamps(), setup.keepsEntries());
         var local = localEntries(cluster, settings.mode(policy), expiry);
-        var state = new ResultState(
+        var state = new WriteOrder(
                 local == null ? cluster : local, policy, evictionRetries, waits, EnumSet.allOf(Safeguard.class));
         state.availability.followLease(localCaches::isLeased);
         if (local == null) {
@@ -82,8 +83,8 @@ public final class CacheEngine {
             local.deliverFrom(state);
         }
         var values = new ValueSwitch(new SharedValues(cluster, copies, state), local, state);
-        var parts = new Results.Parts(new ResultParts(cluster, local, state), values, new Loads(state), setup);
-        return new Results(parts, policy, false);
+        var parts = new CacheFacade.Parts(new EngineParts(cluster, local, state), values, new Loads(state), setup);
+        return new CacheFacade(parts, policy, false);
     }
 
     /** Reads shared entries that the adapter has named, and loads the missing ones. */
@@ -93,19 +94,23 @@ public final class CacheEngine {
 
     /** Returns the entrance for an adapter that sends its changes itself. The integration must have no loader. */
     public EntryLoads entryLoads(ResultPolicy policy, Integration integration) {
-        var cluster = new ClusterEntries(cache, integration, "", localCaches.stamps(), false);
-        var loads = new Loads(new ResultState(cluster, policy, evictionRetries));
+        var cluster = new ClusterBackend(cache, integration, "", localCaches.stamps(), false);
+        var loads = new Loads(new WriteOrder(cluster, policy, evictionRetries));
         return new EntryLoads() {
             @Override
             public <K, V> CompletionStage<Map<K, V>> getAll(Map<K, Key> names, @Nullable Type resultType, BulkRead<K, V> read) {
-                var slots = new HashMap<K, EntrySlot>();
-                names.forEach((key, name) -> slots.put(key, new SharedSlot(cluster, key, name, read.caller(), resultType, false)));
-                return loads.getAll(slots, read);
+                return loads.getAll(slots(cluster, names, resultType, read.caller()), read);
             }
         };
     }
 
-    private @Nullable LocalEntries localEntries(ClusterEntries cluster, ResultMode mode, ExpiryRules expiry) {
+    private static <K> Map<K, EntrySlot> slots(ClusterBackend cluster, Map<K, Key> names, @Nullable Type resultType, Caller caller) {
+        var slots = new HashMap<K, EntrySlot>();
+        names.forEach((key, name) -> slots.put(key, new SharedSlot(cluster, key, name, caller, resultType, false)));
+        return slots;
+    }
+
+    private @Nullable LocalBackend localEntries(ClusterBackend cluster, ResultMode mode, ExpiryRules expiry) {
         if (!mode.isLocal()) {
             return null;
         }
@@ -117,7 +122,7 @@ public final class CacheEngine {
                                     + "': it has a loader or a writer");
             return null;
         }
-        return new LocalEntries(cluster, subscription(), settings.ofLocalValues(), expiry, mode.onUnavailable() == OnUnavailable.STALE);
+        return new LocalBackend(cluster, subscription(), settings.ofLocalValues(), expiry, mode.onUnavailable() == OnUnavailable.STALE);
     }
 
     public int unsentEvictions() {

@@ -1,10 +1,10 @@
 package io.concord.cache;
 
-import io.concord.cache.store.ResultStore.ReadResult;
+import io.concord.cache.store.Backend.ReadResult;
 import java.util.concurrent.TimeUnit;
-import io.concord.cache.store.ResultStore.LoadOwner;
-import io.concord.cache.store.ResultStore.FillResult;
-import io.concord.cache.store.ResultStore.EntrySlot;
+import io.concord.cache.store.Backend.LoadOwner;
+import io.concord.cache.store.Backend.FillResult;
+import io.concord.cache.store.Backend.EntrySlot;
 import io.concord.cache.store.Stages;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -21,14 +21,14 @@ final class Claim {
     private static final long POLL_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(2);
     private static final long POLL_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(100);
 
-    private final ResultState state;
+    private final WriteOrder state;
     private final EntrySlot slot;
     private final long id = ThreadLocalRandom.current().nextLong();
     private long waitedNanos;
     private boolean wasUnanswered;
     private boolean isHeld;
 
-    Claim(ResultState state, EntrySlot slot) {
+    Claim(WriteOrder state, EntrySlot slot) {
         this.state = state;
         this.slot = slot;
     }

@@ -168,7 +168,7 @@ final class Delivery {
     }
 
     /** A change that follows a commit, see {@link Relay.PlannedEviction}. */
-    record Planned(ResultState cache, Scope scope, boolean isCertain) {}
+    record Planned(WriteOrder cache, Scope scope, boolean isCertain) {}
 
     /** A batch does not keep the connection's order for each entry. Call this before the changes count as under way. */
     private CompletionStage<?> whenFree() {

@@ -1,6 +1,6 @@
 package io.concord.cache;
 
-import io.concord.cache.store.ResultStore;
+import io.concord.cache.store.Backend;
 import io.concord.cache.store.Scope;
 import io.concord.cache.store.Stages;
 import java.util.LinkedHashMap;
@@ -38,18 +38,18 @@ public final class EvictionRetries {
     private int attemptsLeft;
 
     /** @param failure identifies one failure, so that an eviction settles only the failures before it */
-    private record Eviction(ResultStore store, Scope scope, Object failure) {}
+    private record Eviction(Backend store, Scope scope, Object failure) {}
 
     /** The remembered evictions of one cache. */
     final class Failed {
-        private final ResultStore store;
+        private final Backend store;
         private final IntConsumer unsettled;
         private final Map<Scope, Eviction> evictions = new LinkedHashMap<>();
         private volatile boolean isEmpty = true;
         private boolean hasOverflown;
 
         /** @param unsettled gets 1 when the cache begins to have such evictions, and -1 when they have arrived */
-        Failed(ResultStore store, IntConsumer unsettled) {
+        Failed(Backend store, IntConsumer unsettled) {
             this.unsettled = unsettled;
             this.store = store;
         }
@@ -121,7 +121,7 @@ public final class EvictionRetries {
                 .sum();
     }
 
-    private synchronized void retryLater(ResultStore timer) {
+    private synchronized void retryLater(Backend timer) {
         isRetrying = !affected.isEmpty();
         if (isRetrying) {
             timer.after(RETRY_NANOS, () -> send().whenComplete((sent, failure) -> retryLater(timer)));
@@ -129,7 +129,7 @@ public final class EvictionRetries {
     }
 
     /** Logs once a minute at most. */
-    private void warnOfUnsent(ResultStore store) {
+    private void warnOfUnsent(Backend store) {
         long minute = TimeUnit.NANOSECONDS.toMinutes(System.nanoTime());
         if (warnedMinute == minute) {
             return;

@@ -4,10 +4,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CompletableFuture;
 import io.concord.jcache.api.UnavailableException;
-import io.concord.cache.store.ResultStore.EntrySlot;
+import io.concord.cache.store.Backend.EntrySlot;
 import java.util.Optional;
-import io.concord.cache.store.ResultStore.LoadOwner;
-import io.concord.cache.store.ResultStore;
+import io.concord.cache.store.Backend.LoadOwner;
+import io.concord.cache.store.Backend;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import io.concord.cache.RunningLoads.Load;
@@ -31,9 +31,9 @@ final class KeyRead {
     final Claim claim;
 
     private final RunningLoads running;
-    private final ResultCall origin;
-    private final ResultState state;
-    private final ResultStore store;
+    private final TransactionalCall origin;
+    private final WriteOrder state;
+    private final Backend store;
     private final Waiting waiting;
     private final long beganAt;
     private boolean askedAgain;
@@ -56,7 +56,7 @@ final class KeyRead {
     /** @param value completes with the value of another caller's load, or empty if the call must read again */
     record Wait(Supplier<CompletionStage<Optional<Object>>> value) implements Next {}
 
-    KeyRead(RunningLoads running, ResultCall origin, EntrySlot slot, Waiting waiting) {
+    KeyRead(RunningLoads running, TransactionalCall origin, EntrySlot slot, Waiting waiting) {
         this.running = running;
         this.origin = origin;
         this.state = origin.cache();

@@ -3,16 +3,16 @@ package io.concord.cache;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CompletableFuture;
 import io.concord.cache.operation.Pipeline;
-import io.concord.cache.store.ResultStore.EntrySlot;
+import io.concord.cache.store.Backend.EntrySlot;
 import io.concord.cache.store.Stages;
 import java.util.Optional;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Collection;
-import io.concord.cache.store.ResultStore.LoadOwner;
+import io.concord.cache.store.Backend.LoadOwner;
 import java.util.stream.Collectors;
 import io.concord.cache.store.CallerThread;
-import io.concord.cache.store.ResultStore;
+import io.concord.cache.store.Backend;
 import io.concord.jcache.api.CallContext;
 import java.util.function.Supplier;
 import java.util.Map;
@@ -35,11 +35,11 @@ final class Loads {
      */
     private static final ThreadLocal<@Nullable Boolean> IN_BULK_LOADER = new ThreadLocal<>();
 
-    private final ResultStore store;
-    private final ResultState state;
+    private final Backend store;
+    private final WriteOrder state;
     private final RunningLoads running;
 
-    Loads(ResultState state) {
+    Loads(WriteOrder state) {
         this.store = state.store;
         this.state = state;
         this.running = new RunningLoads(store);
@@ -49,7 +49,7 @@ final class Loads {
     /** Reads or loads one value. Call this on the caller's thread. A key that its transaction has changed shares no load. */
     CompletionStage<Object> get(CallContext context, EntrySlot slot, Supplier<CompletionStage<Object>> loader) {
         long since = System.nanoTime();
-        var origin = ResultCall.fixed(state, context);
+        var origin = TransactionalCall.fixed(state, context);
         var own = origin.ownState(slot);
         var waiting = IN_BULK_LOADER.get() == null ? KeyRead.Waiting.FOR_ONE_KEY : KeyRead.Waiting.NEVER;
         return origin.readOwn(own, slot).thenCompose(value -> {
@@ -72,7 +72,7 @@ final class Loads {
      * Returns null if another caller loads the key, or has just loaded it.
      */
     @Nullable Object loadAlone(CallContext context, EntrySlot slot, Supplier<Object> loader) {
-        var origin = ResultCall.fixed(state, context);
+        var origin = TransactionalCall.fixed(state, context);
         var load = running.new Load(origin);
         load.thread = Thread.currentThread();
         var identity = slot.identity();
@@ -95,7 +95,7 @@ final class Loads {
 
     /** Reads or loads several values. Call this on the caller's thread. */
     <K, V> CompletionStage<Map<K, V>> getAll(Map<K, EntrySlot> slots, BulkRead<K, V> call) {
-        var origin = new ResultCall(state, state.policy);
+        var origin = new TransactionalCall(state, state.policy);
         var waiting = call.mayWait() && IN_BULK_LOADER.get() == null ? KeyRead.Waiting.IN_BULK : KeyRead.Waiting.NEVER;
         var all = slots.entrySet().stream()
                 .map(slot -> new Wanted<>(slot.getKey(), new KeyRead(running, origin, slot.getValue(), waiting)))

@@ -1,7 +1,7 @@
 package io.concord.cache;
 
 import io.concord.cache.objects.ValueDigest;
-import io.concord.cache.store.ResultStore.EntrySlot;
+import io.concord.cache.store.Backend.EntrySlot;
 import io.concord.cache.store.Scope;
 import io.concord.core.protocol.client.CacheCounts.Count;
 import io.concord.core.protocol.readable.ReadableKey;
@@ -33,7 +33,7 @@ final class ResultVerifier implements HitVerifier {
     private static final int PATHS_MAX = 3;
 
     private final CachedResults results;
-    private final ResultParts parts;
+    private final EngineParts parts;
     private final Function<Object, EntrySlot> slots;
     private final String cache;
     private final boolean isPrivate;
@@ -51,7 +51,7 @@ final class ResultVerifier implements HitVerifier {
     /** @param results a view that belongs to no transaction */
     ResultVerifier(CachedResults results, Function<Object, EntrySlot> slots, boolean isPrivate) {
         this.results = results;
-        this.parts = ResultParts.of(results);
+        this.parts = EngineParts.of(results);
         this.slots = slots;
         this.cache = parts.cluster().name();
         this.isPrivate = isPrivate;
@@ -65,7 +65,7 @@ final class ResultVerifier implements HitVerifier {
         if (due == null && ThreadLocalRandom.current().nextDouble() >= share) {
             return null;
         }
-        long stamp = new ResultCall(parts.state(), call).aged(results.stamp());
+        long stamp = new TransactionalCall(parts.state(), call).aged(results.stamp());
         return (method, cached, fresh) -> compare(new Run(method, key, ValueDigest.ofData(fresh), stamp), cached, due);
     }
 

@@ -3,20 +3,20 @@ package io.concord.cache;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CompletableFuture;
-import io.concord.cache.store.ResultStore;
+import io.concord.cache.store.Backend;
 import io.concord.cache.store.Scope;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import java.util.Set;
 /** The loads of one cache that are under way in this instance. Thread-safe. */
 final class RunningLoads {
-    /** By {@link io.concord.cache.store.ResultStore.EntrySlot#identity}. */
+    /** By {@link io.concord.cache.store.Backend.EntrySlot#identity}. */
     final Map<Object, Load> byKey = new ConcurrentHashMap<>();
 
     /** Advances when a load begins, is sent and ends. It orders these events and the beginnings of calls. */
     final AtomicLong clock = new AtomicLong();
 
-    private final ResultStore store;
+    private final Backend store;
 
     /**
      * @param value null if the waiting callers must read the cache again
@@ -41,7 +41,7 @@ final class RunningLoads {
         /** Guarded by this. */
         boolean overtaken;
 
-        Load(ResultCall origin) {
+        Load(TransactionalCall origin) {
             stamp = origin.aged(missStamp);
             long now = clock.incrementAndGet();
             beganAt = origin.call().oldestData().isPresent() ? -1 : now;
@@ -59,7 +59,7 @@ final class RunningLoads {
         }
     }
 
-    RunningLoads(ResultStore store) {
+    RunningLoads(Backend store) {
         this.store = store;
     }
 

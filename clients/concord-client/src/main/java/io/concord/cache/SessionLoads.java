@@ -1,7 +1,7 @@
 package io.concord.cache;
 
 import io.concord.cache.internal.DatabaseSession;
-import io.concord.cache.store.ResultStore.EntrySlot;
+import io.concord.cache.store.Backend.EntrySlot;
 import io.concord.jcache.api.CacheTransaction;
 import org.jspecify.annotations.Nullable;
 
@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 final class SessionLoads {
     private static final int LOADS_MAX = 1_000;
 
-    private record Name(ResultState cache, Object identity) {}
+    private record Name(WriteOrder cache, Object identity) {}
 
     private record Kept(ChangeSet.Load load, @Nullable CacheTransaction transaction) {}
 
@@ -25,7 +25,7 @@ final class SessionLoads {
     /** The snapshot of a transaction ends before the session does, so a load within a transaction is as old as that. */
     static void keep(
             DatabaseSession session,
-            ResultState cache,
+            WriteOrder cache,
             EntrySlot slot,
             ChangeSet.Load load,
             @Nullable CacheTransaction transaction) {
@@ -39,7 +39,7 @@ final class SessionLoads {
     }
 
     /** The caller must still check the stamp of the result. */
-    static ChangeSet.@Nullable Load find(@Nullable DatabaseSession session, ResultState cache, EntrySlot slot) {
+    static ChangeSet.@Nullable Load find(@Nullable DatabaseSession session, WriteOrder cache, EntrySlot slot) {
         if (session == null || !(session.attributes().get(new Name(cache, slot.identity())) instanceof Kept kept)) {
             return null;
         }

@@ -1,7 +1,7 @@
 package io.concord.cache;
 
 import io.concord.cache.internal.LocalHits;
-import io.concord.cache.local.LocalEntries;
+import io.concord.cache.local.LocalBackend;
 import io.concord.cache.local.LocalValues;
 import io.concord.cache.shared.SharedValues;
 import io.concord.cache.store.OwnWrites;
@@ -13,11 +13,11 @@ import org.jspecify.annotations.Nullable;
 /** Chooses between local and shared values. A cache with {@code values=local} shares them while the cluster is below format level 4. */
 final class ValueSwitch {
     private final SharedValues shared;
-    private final @Nullable LocalEntries entries;
+    private final @Nullable LocalBackend entries;
     private final @Nullable LocalValues local;
 
     /** @param entries null for a cache with {@code values=shared} */
-    ValueSwitch(SharedValues shared, @Nullable LocalEntries entries, OwnWrites writes) {
+    ValueSwitch(SharedValues shared, @Nullable LocalBackend entries, OwnWrites writes) {
         this.shared = shared;
         this.entries = entries;
         this.local = entries == null

@@ -5,7 +5,7 @@ import io.concord.settings.CacheSetting;
 import io.concord.cache.EvictionRetries;
 import io.concord.cache.internal.Availability;
 import io.concord.cache.internal.OutageSource;
-import io.concord.cache.local.LocalCaches;
+import io.concord.cache.local.LocalConnection;
 import io.concord.cache.near.Borrower;
 import io.concord.cache.near.NearCache;
 import io.concord.cache.operation.BulkRemovals;
@@ -63,7 +63,7 @@ final class ConcordCacheManager implements ConcordCaches, EmbeddedLink.Client, S
     final EvictionRetries evictionRetries = new EvictionRetries();
     final Availability.Connection waits = new Availability.Connection();
     final Outage outage = new Outage(this::pingAsync);
-    final LocalCaches localCaches;
+    final LocalConnection localCaches;
     private final ConcordCachingProvider provider;
     private final URI uri;
     private final WeakReference<ClassLoader> classLoader;
@@ -92,7 +92,7 @@ final class ConcordCacheManager implements ConcordCaches, EmbeddedLink.Client, S
             Properties properties,
             ManagerEnvironment environment,
             ManagerThreads threads,
-            LocalCaches localCaches) {
+            LocalConnection localCaches) {
         this.provider = provider;
         this.uri = key.uri();
         this.classLoader = new WeakReference<>(key.classLoader());

@@ -1,6 +1,6 @@
 package io.concord.jcache;
 
-import io.concord.cache.local.LocalCaches;
+import io.concord.cache.local.LocalConnection;
 import io.concord.jcache.api.ConcordCaches;
 import io.concord.settings.ClientSettings;
 import java.net.URI;
@@ -87,7 +87,7 @@ public class ConcordCachingProvider implements CachingProvider {
             var environment = environments.apply(key, properties);
             var threads = ManagerThreads.of(key.classLoader());
             var reporter = environment.reporter(properties.getProperty(ConcordCaches.APPLICATION, ""));
-            var localCaches = new LocalCaches(environment.connection(), threads.timer());
+            var localCaches = new LocalConnection(environment.connection(), threads.timer());
             var manager = new ConcordCacheManager(this, key, properties, environment, threads, localCaches);
             reporter.ifPresent(manager::reportTo);
             environment.connection().attach(manager);

@@ -2,7 +2,7 @@ package io.concord.cache;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.concord.cache.store.ResultStore.Put;
+import io.concord.cache.store.Backend.Put;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CacheTransaction.Outcome;
 import io.concord.jcache.api.CallContext;
@@ -82,7 +82,7 @@ class ChangeSetTest {
         var state = stateOf(link);
         var transaction = CacheTransaction.collecting(null);
 
-        new ResultCall(state, new CallContext() {}).put(link.slot(0), "old", Set.of());
+        new TransactionalCall(state, new CallContext() {}).put(link.slot(0), "old", Set.of());
         for (var slot : List.of(link.slot(0), link.slot(1))) {
             transaction.write(false, () -> in(transaction, state).evict(slot), stage -> {});
         }
@@ -188,12 +188,12 @@ class ChangeSetTest {
         assertThat(evicted.join().value()).isNull();
     }
 
-    private static ResultState stateOf(SimulatedCluster.Link link) {
-        return new ResultState(link, failure -> {}, new EvictionRetries());
+    private static WriteOrder stateOf(SimulatedCluster.Link link) {
+        return new WriteOrder(link, failure -> {}, new EvictionRetries());
     }
 
-    private static ResultCall in(CacheTransaction transaction, ResultState state) {
-        return new ResultCall(state, new CallContext.Fixed(state.policy(), transaction));
+    private static TransactionalCall in(CacheTransaction transaction, WriteOrder state) {
+        return new TransactionalCall(state, new CallContext.Fixed(state.policy(), transaction));
     }
 
     private static final class Chain {

@@ -51,15 +51,15 @@ class ResultSimulationTest {
     private final class CutOff implements Availability.Policy {
         final Availability availability;
         final SimulatedCluster.Link link = cluster.new Link();
-        final ResultState state;
-        final ResultCall call;
+        final WriteOrder state;
+        final TransactionalCall call;
         final List<Long> waits = new ArrayList<>();
 
         CutOff(OnUnavailable choice) {
             availability = new Availability(
                     "prices", new ResultMode(Values.SHARED, choice), new Outage(CompletableFuture::new));
-            state = new ResultState(link, this, new EvictionRetries());
-            call = new ResultCall(state, this);
+            state = new WriteOrder(link, this, new EvictionRetries());
+            call = new TransactionalCall(state, this);
             link.brokenUntilMillis = 60_000;
             link.timeoutMillis = 5_000;
             link.isSometimesFull = false;
@@ -85,7 +85,7 @@ class ResultSimulationTest {
         /** Puts one key and evicts another in a transaction. */
         CompletionStage<?> publish() {
             var transaction = CacheTransaction.collecting(null);
-            var inside = new ResultCall(state, new CallContext.Fixed(this, transaction));
+            var inside = new TransactionalCall(state, new CallContext.Fixed(this, transaction));
             var sent = new ArrayList<CompletionStage<?>>();
             transaction.write(false, () -> inside.put(link.slot(1), "page", Set.of()), sent::add);
             transaction.write(false, () -> inside.evict(link.slot(2)), sent::add);
@@ -179,8 +179,8 @@ class ResultSimulationTest {
     void a_loader_that_hangs_delays_others_for_a_bounded_time(boolean sameInstance, long millis) {
         var link = cluster.new Link();
         ResultPolicy policy = failure -> {};
-        var hung = new Loads(new ResultState(link, policy, new EvictionRetries()));
-        var other = sameInstance ? hung : new Loads(new ResultState(link, policy, new EvictionRetries()));
+        var hung = new Loads(new WriteOrder(link, policy, new EvictionRetries()));
+        var other = sameInstance ? hung : new Loads(new WriteOrder(link, policy, new EvictionRetries()));
         var returnedAt = new AtomicLong();
 
         hung.get(policy, link.slot(1), CompletableFuture::new);
@@ -197,8 +197,8 @@ class ResultSimulationTest {
     @ValueSource(ints = {EvictionRetries.FAILED_MAX, EvictionRetries.FAILED_MAX + 1})
     void too_many_remembered_evictions_clear_the_cache(int evictions) {
         var link = cluster.new Link();
-        var state = new ResultState(link, failure -> {}, new EvictionRetries());
-        var call = new ResultCall(state, state.policy());
+        var state = new WriteOrder(link, failure -> {}, new EvictionRetries());
+        var call = new TransactionalCall(state, state.policy());
         call.fill(link.slot(0), "tea", link.stamp());
         cluster.run();
 

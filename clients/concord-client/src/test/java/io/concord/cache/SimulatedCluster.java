@@ -1,6 +1,6 @@
 package io.concord.cache;
 
-import io.concord.cache.store.ResultStore;
+import io.concord.cache.store.Backend;
 import io.concord.cache.store.Scope;
 import io.concord.cache.store.Stages;
 import io.concord.core.model.Key;
@@ -83,7 +83,7 @@ final class SimulatedCluster {
     }
 
     /** The connection of one instance. Requests keep their order; answers do not. */
-    final class Link implements ResultStore {
+    final class Link implements Backend {
         long brokenUntilMillis;
         int counted;
         int requests;

@@ -89,8 +89,8 @@ final class SimulatedShop {
         private final Availability availability;
         private final Outage outage;
         private final SimulatedCluster.Link link = cluster.new Link();
-        private final ResultState state;
-        private final ResultCall call;
+        private final WriteOrder state;
+        private final TransactionalCall call;
         private final Loads sharedLoads;
         private final List<Change> promised = new ArrayList<>();
         private @Nullable CacheTransaction current;
@@ -99,8 +99,8 @@ final class SimulatedShop {
         Instance(Set<Safeguard> safeguards, Outage outage) {
             availability = new Availability("prices", new ResultMode(Values.SHARED, OnUnavailable.MISS), outage);
             this.outage = outage;
-            state = new ResultState(link, this, new EvictionRetries(), new Availability.Connection(), safeguards);
-            call = new ResultCall(state, this);
+            state = new WriteOrder(link, this, new EvictionRetries(), new Availability.Connection(), safeguards);
+            call = new TransactionalCall(state, this);
             sharedLoads = new Loads(state);
         }
 

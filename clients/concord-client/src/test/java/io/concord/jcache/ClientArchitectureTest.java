@@ -122,13 +122,13 @@ class ClientArchitectureTest {
                 .layer("engine")
                 .definedBy("io.concord.cache")
                 .layer("local")
-                .definedBy("io.concord.cache.local")
+                .definedBy("io.concord.cache.local..")
                 .layer("shared")
                 .definedBy("io.concord.cache.shared")
                 .layer("below")
                 .definedBy(
                         resideInAnyPackage("io.concord.cache.*..", "io.concord.jcache.api", "io.concord.jcache.codec")
-                                .and(not(resideInAnyPackage("..cache.local", "..cache.shared"))))
+                                .and(not(resideInAnyPackage("..cache.local..", "..cache.shared"))))
                 .whereLayer("adapters")
                 .mayNotBeAccessedByAnyLayer()
                 .whereLayer("engine")
@@ -148,10 +148,10 @@ class ClientArchitectureTest {
                 .that()
                 .resideInAPackage("io.concord.cache")
                 .and()
-                .haveNameNotMatching(".*\\.(CacheEngine|ResultParts|ValueSwitch)")
+                .haveNameNotMatching(".*\\.(CacheEngine|EngineParts|ValueSwitch)")
                 .should()
                 .dependOnClassesThat()
-                .resideInAnyPackage("io.concord.cache.local", "io.concord.cache.shared")
+                .resideInAnyPackage("io.concord.cache.local..", "io.concord.cache.shared")
                 .check(CLIENT);
     }
 

@@ -1,6 +1,6 @@
 package io.concord.jcache;
 
-import io.concord.cache.local.LocalCaches;
+import io.concord.cache.local.LocalConnection;
 import io.concord.jcache.api.ConcordCaches;
 import io.concord.jcache.codec.Codecs;
 import io.concord.jcache.codec.SerialSettings;
@@ -19,7 +19,7 @@ public final class SimulatedManagers {
     private final Codecs codecs = new Codecs(
             key.classLoader(), SerialSettings.defaults(), settings.values().compressFromBytes());
 
-    public ConcordCaches create(StoreConnection connection, Timer timer, LocalCaches localCaches) {
+    public ConcordCaches create(StoreConnection connection, Timer timer, LocalConnection localCaches) {
         var environment = new ManagerEnvironment(
                 connection,
                 settings.transport().timeout(),

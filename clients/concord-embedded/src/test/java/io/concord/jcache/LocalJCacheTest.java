@@ -149,6 +149,50 @@ class LocalJCacheTest {
     }
 
     @Test
+    void single_and_bulk_reads_share_their_loads() {
+        table.rows.putAll(Map.of(1, "10", 2, "20"));
+        var cache = instances.start().createCache("prices", table.cached(true, false));
+        var begun = new AtomicInteger();
+        table.meanwhile = () -> await().until(() -> begun.get() == 8);
+
+        var found = together(caller -> {
+            begun.incrementAndGet();
+            return caller % 2 == 0 ? cache.getAll(Set.of(1, 2)) : Map.of(1, cache.get(1), 2, cache.get(2));
+        });
+
+        assertThat(found).containsOnly(table.rows);
+        assertThat(table.loads).hasValue(2);
+    }
+
+    @Test
+    void a_read_after_a_removal_does_not_join_an_earlier_bulk_load() {
+        table.rows.put(1, "10");
+        var one = instances.start().createCache("prices", table.cached(true, false));
+        var other = instances.start().createCache("prices", table.cached(true, false));
+        table.once(() -> {
+            table.rows.put(1, "12");
+            other.remove(1);
+            assertThat(one.getAll(Set.of(1, 2))).isEqualTo(Map.of(1, "12"));
+        });
+
+        assertThat(one.getAll(Set.of(1))).isEqualTo(Map.of(1, "10"));
+
+        assertThat(one.get(1)).isEqualTo("12");
+    }
+
+    @Test
+    void the_log_says_once_that_the_default_number_of_entries_limits_a_cache() {
+        IntStream.range(0, 10_100).forEach(key -> table.rows.put(key, "10"));
+        var cache = instances.start("caches.prices.max-size=1GB").createCache("prices", table.cached(true, false));
+        cache.get(0);
+        assertThat(warnings).isEmpty();
+
+        assertThat(cache.getAll(table.rows.keySet())).hasSize(10_100);
+
+        assertThat(warnings).singleElement().asString().contains("max-entries has its default of 10000");
+    }
+
+    @Test
     void a_processor_that_a_remove_has_overtaken_runs_again() {
         var one = instances.start().createCache("prices", table.cached(false, false));
         table.rows.put(1, "10");

@@ -1,6 +1,6 @@
 package io.concord.cache.internal;
 
-import io.concord.cache.store.ResultStore;
+import io.concord.cache.store.Backend;
 import io.concord.cache.store.Stages;
 import io.concord.jcache.api.OnUnavailable;
 import io.concord.jcache.api.Outage;
@@ -96,7 +96,7 @@ public final class Availability {
     private final AtomicInteger lateChanges = new AtomicInteger();
     private volatile BooleanSupplier isLeased = () -> false;
     private volatile Connection connection = new Connection();
-    private volatile @Nullable ResultStore store;
+    private volatile @Nullable Backend store;
 
     /** @param outage null if the policy handles outages itself */
     public Availability(String name, ResultMode mode, @Nullable Outage outage) {
@@ -106,7 +106,7 @@ public final class Availability {
     }
 
     /** Returns the availability of a policy, and connects it with the engine. */
-    public static Availability of(ResultPolicy policy, ResultStore store, Connection connection) {
+    public static Availability of(ResultPolicy policy, Backend store, Connection connection) {
         var own = policy instanceof Policy known
                 ? known.availability()
                 : new Availability(store.name(), new ResultMode(Values.SHARED, OnUnavailable.FAIL), null);
@@ -120,7 +120,7 @@ public final class Availability {
         isLeased = isValid;
     }
 
-    private ResultStore store() {
+    private Backend store() {
         return Objects.requireNonNull(store);
     }
 

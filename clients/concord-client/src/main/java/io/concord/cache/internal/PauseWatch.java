@@ -1,6 +1,6 @@
 package io.concord.cache.internal;
 
-import io.concord.cache.store.ResultStore;
+import io.concord.cache.store.Backend;
 import io.concord.jcache.api.Outage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -24,14 +24,14 @@ final class PauseWatch {
     }
 
     /** Call it when a request has failed. */
-    void restart(ResultStore clock) {
+    void restart(Backend clock) {
         tickNanos = clock.nanoTime();
         if (isTicking.compareAndSet(false, true)) {
             tick(clock);
         }
     }
 
-    private void tick(ResultStore clock) {
+    private void tick(Backend clock) {
         if (!outage.isPresent()) {
             isTicking.set(false);
             return;
@@ -43,7 +43,7 @@ final class PauseWatch {
     }
 
     /** Reads the clock, because a call can run before the first tick after the pause. */
-    boolean hasPaused(ResultStore clock) {
+    boolean hasPaused(Backend clock) {
         return isTicking.get() && clock.nanoTime() - tickNanos >= PAUSE_NANOS;
     }
 }

@@ -1,5 +1,6 @@
 package io.concord.cache.local;
 
+import io.concord.cache.local.values.ChangedKeys;
 import java.util.stream.Stream;
 import io.concord.cache.setup.ExpiryRules;
 import io.concord.cache.objects.ValueDigest;
@@ -48,7 +49,7 @@ final class DirectPuts {
     }
 
     /** Returns whether a stored value has the digest of a put now. The application may have changed the object. */
-    boolean matches(Key name, LocalValue stored, long digest) {
+    boolean matches(Key name, WeighedValue stored, long digest) {
         boolean isIntact = stored.digestFor(name) == digest;
         synchronized (this) {
             var watched = byName.get(name.fingerprint());

@@ -1,5 +1,6 @@
 package io.concord.cache.local;
 
+import io.concord.cache.local.values.LocalMap;
 import io.concord.cache.objects.LiveObjects;
 import io.concord.cache.statistics.CacheActivity;
 import io.concord.core.model.CacheKeys;
@@ -22,7 +23,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /** Answers an operator's search in the local values. It counts no hit, prolongs no entry, and hides secrets before they leave the JVM. */
-public record LocalSearch(LocalEntries entries, CacheActivity activity) {
+public record LocalSearch(LocalBackend entries, CacheActivity activity) {
     private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final int KEY_CHARS_MAX = 64 * 1024;
 

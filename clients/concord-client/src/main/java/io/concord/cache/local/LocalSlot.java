@@ -1,15 +1,16 @@
 package io.concord.cache.local;
 
+import io.concord.cache.local.sending.OwnChange;
 import static io.concord.core.operation.Invalidated.Slot.NO_DIGEST;
 
 import io.concord.cache.store.Caller;
 import io.concord.cache.store.CallerThread;
 import io.concord.cache.store.OwnWrites;
-import io.concord.cache.store.ResultStore.EntrySlot;
-import io.concord.cache.store.ResultStore.FillResult;
-import io.concord.cache.store.ResultStore.Held;
-import io.concord.cache.store.ResultStore.LoadOwner;
-import io.concord.cache.store.ResultStore.ReadResult;
+import io.concord.cache.store.Backend.EntrySlot;
+import io.concord.cache.store.Backend.FillResult;
+import io.concord.cache.store.Backend.Held;
+import io.concord.cache.store.Backend.LoadOwner;
+import io.concord.cache.store.Backend.ReadResult;
 import io.concord.cache.store.Scope;
 import io.concord.cache.store.Stages;
 import io.concord.cache.store.ValueStore;
@@ -34,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * @param replacement see {@link LocalValues#LocalValues}
  */
 public record LocalSlot(
-        LocalEntries entries,
+        LocalBackend entries,
         OwnWrites state,
         Object key,
         LocalKeys.Named named,
@@ -142,19 +143,19 @@ public record LocalSlot(
     }
 
     /** A put of an equal value has not outdated the load. Only that rare case pays for a digest. */
-    private boolean keepLoaded(LocalValue value, long stamp) {
+    private boolean keepLoaded(WeighedValue value, long stamp) {
         return entries.keep(named, value, stamp, false)
                 || (entries.cache.changed.hasOtherPut(named.name().fingerprint(), NO_DIGEST)
                         && entries.keep(named, digested(value), stamp, false));
     }
 
-    private LocalValue weighed(Object value, Set<String> tags) {
+    private WeighedValue weighed(Object value, Set<String> tags) {
         var plain = DerivedValue.plain(value);
         long weight = entries.weigh(key, plain, () -> state.policy().weight(key, plain));
-        return new LocalValue(value, tags.isEmpty() ? Tags.NONE : Tags.of(tags), weight, NO_DIGEST);
+        return new WeighedValue(value, tags.isEmpty() ? Tags.NONE : Tags.of(tags), weight, NO_DIGEST);
     }
 
-    private LocalValue digested(LocalValue value) {
+    private WeighedValue digested(WeighedValue value) {
         return named.isExact() ? value.withDigest(value.digestFor(named.name())) : value;
     }
 
@@ -239,10 +240,10 @@ public record LocalSlot(
 
     /** The value of a put. Reads find it as soon as this instance has applied the notice. */
     private final class PutValue {
-        final LocalValue value;
+        final WeighedValue value;
         private volatile long storedWith = Held.CHANGED;
 
-        PutValue(LocalValue value) {
+        PutValue(WeighedValue value) {
             this.value = value;
         }
 
@@ -269,7 +270,7 @@ public record LocalSlot(
     }
 
     /** See {@link Held#evict}. */
-    private CompletionStage<Long> evict(LocalValue value, long since, VersionStamps own, LongConsumer onApplied) {
+    private CompletionStage<Long> evict(WeighedValue value, long since, VersionStamps own, LongConsumer onApplied) {
         var check = new OwnChange.Check(entries.fingerprints(named, value.tags()), since, false, value.digest());
         return entries.evict(
                 scope(), check, onApplied, stamp -> stamp, () -> evictThroughLog(value.tags(), since, own));
@@ -305,7 +306,7 @@ public record LocalSlot(
         return entries.keep(named, weighed(value, Set.of()), stamp, true);
     }
 
-    private boolean keep(LocalValue value, long stamp) {
+    private boolean keep(WeighedValue value, long stamp) {
         boolean kept = entries.keep(named, value, stamp, true);
         if (kept && mayBeLoad) {
             entries.directPuts.stored(named, value.digest(), entries.clock());
@@ -313,7 +314,7 @@ public record LocalSlot(
         return kept;
     }
 
-    /** Stores the value unless this instance has one. Only after {@link LocalEntries#whenValid}. */
+    /** Stores the value unless this instance has one. Only after {@link LocalBackend#whenValid}. */
     FillResult create(Object value, Set<String> tags) {
         entries.cache.warnOnce(
                 "has local values, so putIfAbsent is atomic only within each instance",

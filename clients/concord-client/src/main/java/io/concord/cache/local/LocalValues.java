@@ -1,10 +1,12 @@
 package io.concord.cache.local;
 
+import io.concord.cache.local.values.LeasedValues;
+import io.concord.cache.local.values.LocalMap;
 import io.concord.cache.statistics.CacheStatistics;
 import io.concord.cache.store.Caller;
 import io.concord.cache.store.OwnWrites;
-import io.concord.cache.store.ResultStore.EntrySlot;
-import io.concord.cache.store.ResultStore.FillResult;
+import io.concord.cache.store.Backend.EntrySlot;
+import io.concord.cache.store.Backend.FillResult;
 import io.concord.cache.store.Scope;
 import io.concord.cache.store.ValueStore;
 import io.concord.core.model.Key;
@@ -21,8 +23,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The values of a cache with {@code values=local}: the application's own objects, which only this instance has. */
 public final class LocalValues implements ValueStore {
-    private final LocalEntries entries;
-    private final LocalCache cache;
+    private final LocalBackend entries;
+    private final LeasedValues cache;
     private final StoreConnection connection;
     private final CacheStatistics statistics;
     private final OwnWrites writes;
@@ -30,7 +32,7 @@ public final class LocalValues implements ValueStore {
     private final Supplier<Optional<ValueStore>> replacement;
 
     /** A call continues in the {@code replacement} if it learns that the cluster is too old for local values. */
-    public LocalValues(LocalEntries entries, OwnWrites writes, Supplier<Optional<ValueStore>> replacement) {
+    public LocalValues(LocalBackend entries, OwnWrites writes, Supplier<Optional<ValueStore>> replacement) {
         this.entries = entries;
         this.cache = entries.cache;
         this.connection = entries.subscription.connection();
@@ -76,7 +78,7 @@ public final class LocalValues implements ValueStore {
 
     /** A change can end between the lookup and the test, so the entry must still be there afterwards. */
     private boolean isUntouched(LocalMap.Entry entry, Object storedKey, long now) {
-        return entry.fingerprints()[0] != LocalCache.ANY_KEY
+        return entry.fingerprints()[0] != LeasedValues.ANY_KEY
                 && writes.isApplied(new Scope.One(entries.name(entry, storedKey)))
                 && cache.find(storedKey, now) == entry;
     }

@@ -7,7 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** Shows an adapter the state of a local cache. */
-public record LocalView(LocalEntries entries, OwnWrites state) implements LocalState {
+public record LocalView(LocalBackend entries, OwnWrites state) implements LocalState {
     @Override
     public FollowedKeys followedKeys() {
         return new StoredFollowedKeys(entries.subscription.connection(), entries.cache.namespace());

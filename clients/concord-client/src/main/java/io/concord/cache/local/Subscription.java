@@ -1,5 +1,10 @@
 package io.concord.cache.local;
 
+import io.concord.cache.local.sending.NoticeKeys;
+import io.concord.cache.local.sending.OwnChange;
+import io.concord.cache.local.subscription.Proof;
+import io.concord.cache.local.values.LeasedValues;
+import io.concord.cache.local.values.CacheCursor;
 import io.concord.settings.CacheSetting;
 import io.concord.cache.operation.NamespaceOpening;
 import io.concord.cache.setup.CacheSetup;
@@ -28,11 +33,11 @@ public final class Subscription implements AutoCloseable {
     private static final CompletableFuture<Boolean> DONE = CompletableFuture.completedFuture(true);
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    final LocalCaches all;
+    final LocalConnection all;
     final boolean isPrivate;
     private final StoreConnection connection;
     private final NamespaceOpening opening;
-    private final LocalCache cache;
+    private final LeasedValues cache;
     private final Map<Key, CompletableFuture<Long>> unsentVersions = new ConcurrentHashMap<>();
     private final Map<Key, CompletableFuture<Long>> lastVersions = new ConcurrentHashMap<>();
     private final Map<Key, Sent> versionsInBatch = new ConcurrentHashMap<>();
@@ -48,7 +53,7 @@ public final class Subscription implements AutoCloseable {
 
     private record Sent(Object batch, CompletionStage<Long> answer) {}
 
-    public Subscription(LocalCaches all, Namespace namespace, NamespaceOpening opening, CacheSetup setup) {
+    public Subscription(LocalConnection all, Namespace namespace, NamespaceOpening opening, CacheSetup setup) {
         this.isPrivate = setup.isPrivate();
         this.all = all;
         this.connection = all.subscriber.connection;
@@ -57,7 +62,7 @@ public final class Subscription implements AutoCloseable {
         cache.limitWeight(setup.localWeightMax());
     }
 
-    public LocalCache cache() {
+    public LeasedValues cache() {
         return cache;
     }
 
@@ -122,7 +127,7 @@ public final class Subscription implements AutoCloseable {
                 .thenCompose(proof -> proof);
     }
 
-    /** See {@link Subscriber#admitsFirstCall}. An opening would invalidate that call's load. */
+    /** See {@code Subscriber.admitsFirstCall}. An opening would invalidate that call's load. */
     boolean admitsFirstCall(LocalSlot slot) {
         var cursor = cache.cursor;
         boolean isNewKey = cursor.mode == CacheCursor.Mode.UNKNOWN
@@ -245,7 +250,7 @@ public final class Subscription implements AutoCloseable {
     }
 
     /**
-     * Invalidates a key of {@link KeyVersions} through the log, and completes with its stamp. The changes of a batch share one request, and so do
+     * Invalidates a key of {@code KeyVersions} through the log, and completes with its stamp. The changes of a batch share one request, and so do
      * callers while another is under way.
      */
     CompletionStage<Long> invalidateVersion(Key name) {

@@ -1,5 +1,5 @@
 /**
- * Keeps the results of cached methods in the application's memory. The cluster carries only their invalidations.
+ * Gives the engine its local values. It connects the three packages below it: the values, the subscription and the sending.
  */
 @NullMarked
 package io.concord.cache.local;

@@ -3,18 +3,18 @@ package io.concord.cache.shared;
 import java.util.Objects;
 import io.concord.cache.operation.EntryState;
 import io.concord.cache.operation.CacheEntries;
-import io.concord.cache.operation.ClusterEntries;
+import io.concord.cache.operation.ClusterBackend;
 import io.concord.cache.operation.Content;
 import io.concord.cache.operation.EntryStore;
 import io.concord.cache.operation.OperationResult;
 import io.concord.cache.operation.Step;
 import io.concord.cache.operation.WriteResult;
 import io.concord.cache.store.Caller;
-import io.concord.cache.store.ResultStore.EntrySlot;
-import io.concord.cache.store.ResultStore.FillResult;
-import io.concord.cache.store.ResultStore.Held;
-import io.concord.cache.store.ResultStore.LoadOwner;
-import io.concord.cache.store.ResultStore.ReadResult;
+import io.concord.cache.store.Backend.EntrySlot;
+import io.concord.cache.store.Backend.FillResult;
+import io.concord.cache.store.Backend.Held;
+import io.concord.cache.store.Backend.LoadOwner;
+import io.concord.cache.store.Backend.ReadResult;
 import io.concord.cache.store.Scope;
 import io.concord.core.model.Key;
 import io.concord.core.model.Precondition;
@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * @param isResult false for the value of a JCache loader, which need not come back equal
  */
 public record SharedSlot(
-        ClusterEntries cluster,
+        ClusterBackend cluster,
         Object key,
         Key name,
         Caller caller,

@@ -1,12 +1,12 @@
 package io.concord.cache.shared;
 
 import io.concord.cache.near.NearCache;
-import io.concord.cache.operation.ClusterEntries;
+import io.concord.cache.operation.ClusterBackend;
 import io.concord.cache.operation.NearReads;
 import io.concord.cache.store.Caller;
 import io.concord.cache.store.OwnWrites;
-import io.concord.cache.store.ResultStore.EntrySlot;
-import io.concord.cache.store.ResultStore.FillResult;
+import io.concord.cache.store.Backend.EntrySlot;
+import io.concord.cache.store.Backend.FillResult;
 import io.concord.cache.store.Scope;
 import io.concord.cache.store.ValueStore;
 import io.concord.core.model.Key;
@@ -23,14 +23,14 @@ import org.jspecify.annotations.Nullable;
 
 /** The values of a cache with {@code values=shared}: encoded entries in the cluster, which all instances read. */
 public final class SharedValues implements ValueStore {
-    private final ClusterEntries cluster;
+    private final ClusterBackend cluster;
     private final NearReads<Object> copies;
     private final NearCache near;
     private final Snapshots snapshots;
     private final OwnWrites writes;
     private final Predicate<Key> isSettled;
 
-    public SharedValues(ClusterEntries cluster, NearReads<Object> copies, OwnWrites writes) {
+    public SharedValues(ClusterBackend cluster, NearReads<Object> copies, OwnWrites writes) {
         var store = cluster.entries().store();
         this.cluster = cluster;
         this.copies = copies;

@@ -1,7 +1,7 @@
 package io.concord.cache.store;
 
-import io.concord.cache.store.ResultStore.EntrySlot;
-import io.concord.cache.store.ResultStore.FillResult;
+import io.concord.cache.store.Backend.EntrySlot;
+import io.concord.cache.store.Backend.FillResult;
 import io.concord.core.model.Key;
 import io.concord.jcache.api.CallContext;
 import java.util.List;

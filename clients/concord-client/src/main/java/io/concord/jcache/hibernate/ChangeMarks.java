@@ -1,6 +1,6 @@
 package io.concord.jcache.hibernate;
 
-import io.concord.cache.local.LocalCache;
+import io.concord.cache.local.values.LeasedValues;
 import io.concord.cache.operation.RowRequests;
 import io.concord.core.model.CacheKeys;
 import io.concord.core.model.Expiry;
@@ -62,7 +62,7 @@ final class ChangeMarks {
         boolean allows(int fingerprint, TransactionStart load) {
             return isUsableFor(load)
                     && (marked.isEmpty()
-                            || (fingerprint != LocalCache.ANY_KEY && !marked.contains(Integer.toString(fingerprint))));
+                            || (fingerprint != LeasedValues.ANY_KEY && !marked.contains(Integer.toString(fingerprint))));
         }
 
         /** Returns the stamp with which an allowed load is stored. */

@@ -1,6 +1,6 @@
 package io.concord.jcache.hibernate;
 
-import io.concord.cache.local.LocalCache;
+import io.concord.cache.local.values.LeasedValues;
 import io.concord.transport.StoreConnection;
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
@@ -131,7 +131,7 @@ final class QueryStorage extends RegionStorage {
             context.queryNanos = 0;
         }
         var start = context.start();
-        var marks = region.policy.isOffline() ? null : tables.marksFor(LocalCache.ANY_KEY, start);
+        var marks = region.policy.isOffline() ? null : tables.marksFor(LeasedValues.ANY_KEY, start);
         var copy = marks != null && marks.isUsableFor(start) ? region.copies.ofQuery(item) : null;
         if (marks != null && copy != null) {
             var uncommitted = tables.changing().stream()

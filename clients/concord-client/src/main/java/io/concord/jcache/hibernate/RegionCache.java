@@ -2,12 +2,12 @@ package io.concord.jcache.hibernate;
 
 import io.concord.cache.CacheChange;
 import io.concord.cache.ChangeSet;
-import io.concord.cache.ResultParts;
-import io.concord.cache.local.LocalCache;
-import io.concord.cache.local.LocalEntries;
+import io.concord.cache.EngineParts;
+import io.concord.cache.local.values.LeasedValues;
+import io.concord.cache.local.LocalBackend;
 import io.concord.cache.operation.RowRequests;
 import io.concord.cache.statistics.CacheActivity;
-import io.concord.cache.store.ResultStore.Put;
+import io.concord.cache.store.Backend.Put;
 import io.concord.cache.store.Scope;
 import io.concord.core.model.Expiry;
 import io.concord.core.model.Key;
@@ -51,7 +51,7 @@ final class RegionCache {
     final AtomicLong manualEvictions = new AtomicLong();
 
     private final CachedResults results;
-    private final ResultParts parts;
+    private final EngineParts parts;
     private final BackgroundFills fills;
     private final Supplier<UUID> sharedLabel;
 
@@ -64,7 +64,7 @@ final class RegionCache {
     RegionCache(ConcordCache<?, ?> cache, Outage outage, Supplier<UUID> sharedLabel) {
         this.policy = new RegionPolicy(cache.getName(), cache.resultMode(Optional.empty(), Optional.empty()), outage);
         this.results = cache.results(policy);
-        this.parts = ResultParts.of(results);
+        this.parts = EngineParts.of(results);
         this.activity = parts.cluster().activity();
         this.requests = new RowRequests(parts.cluster().entries(), parts.cluster().steps());
         this.marks = new ChangeMarks(requests, policy);
@@ -74,7 +74,7 @@ final class RegionCache {
     }
 
     /** Returns null while the values are shared. */
-    @Nullable LocalEntries local() {
+    @Nullable LocalBackend local() {
         return results.isLocal() ? parts.local() : null;
     }
 
@@ -204,12 +204,12 @@ final class RegionCache {
             return ifAllowed(local, fingerprint, start, stamp -> local.replace(key, fingerprint, labelled, stamp));
         }
         var slot = local.slot(key, requests::execute, parts.state());
-        int fingerprint = slot.named().isExact() ? slot.named().name().fingerprint() : LocalCache.ANY_KEY;
+        int fingerprint = slot.named().isExact() ? slot.named().name().fingerprint() : LeasedValues.ANY_KEY;
         return ifAllowed(local, fingerprint, start, stamp -> slot.replace(labelled, stamp));
     }
 
     private boolean ifAllowed(
-            LocalEntries local, int fingerprint, TransactionStart start, LongPredicate storeWithStamp) {
+            LocalBackend local, int fingerprint, TransactionStart start, LongPredicate storeWithStamp) {
         var snapshot = local.isInvalidatedSince(fingerprint, start.stamp()) ? null : marksFor(fingerprint, start);
         return snapshot != null && snapshot.allows(fingerprint, start) && storeWithStamp.test(snapshot.stampFor(start));
     }
@@ -234,7 +234,7 @@ final class RegionCache {
     }
 
     private ChangeMarks.@Nullable Snapshot loggedMarksFor(
-            @Nullable LocalEntries local, int fingerprint, TransactionStart start) {
+            @Nullable LocalBackend local, int fingerprint, TransactionStart start) {
         var known = marks.latest();
         if (local != null
                 && known != null

@@ -1,6 +1,6 @@
 package io.concord.jcache.local;
 
-import io.concord.cache.local.LocalContents;
+import io.concord.cache.local.MapAccess;
 import io.concord.cache.setup.ExpiryRules;
 import io.concord.core.model.Expiry;
 import java.util.Optional;
@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * Applies an expiry policy (JSR-107 §7) to local values. The engine knows the times of a standard policy, but treats each put as a
  * creation. It knows nothing of any other policy, so this class asks that policy for each operation.
  */
-record LocalExpiry(ExpiryRules rules, LocalContents contents, boolean isStandard) {
+record LocalExpiry(ExpiryRules rules, MapAccess contents, boolean isStandard) {
 
     void accessed(Object key, Object value) {
         if (!isStandard) {

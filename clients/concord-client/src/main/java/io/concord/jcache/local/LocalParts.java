@@ -7,11 +7,11 @@ import java.util.Set;
 import java.util.Map;
 import io.concord.cache.setup.ExpiryRules;
 import io.concord.cache.CacheEngine;
-import io.concord.cache.ResultParts;
-import io.concord.cache.ResultState;
+import io.concord.cache.EngineParts;
+import io.concord.cache.WriteOrder;
 import io.concord.cache.internal.DirectMisses;
 import io.concord.cache.internal.LeaseWait;
-import io.concord.cache.local.LocalContents;
+import io.concord.cache.local.MapAccess;
 import io.concord.jcache.operation.CacheWiring;
 import io.concord.jcache.operation.Call;
 import io.concord.cache.operation.NearReads;
@@ -38,14 +38,14 @@ public final class LocalParts<K, V> {
     final CacheWiring<K, V> wiring;
     final LocalPolicy policy;
     final CachedResults results;
-    final LocalContents contents;
+    final MapAccess contents;
     final LocalExpiry expiry;
     final StateWarnings warnings;
     final boolean readsThrough;
     final boolean putAfterMissIsLoad;
     final DirectMisses misses = new DirectMisses();
     final KeyLocks locks;
-    private final ResultState state;
+    private final WriteOrder state;
     private final Object[] stripes = Stream.generate(Object::new).limit(STRIPES).toArray();
 
     /** The steps of {@code background} must run on the threads of the manager. */
@@ -62,9 +62,9 @@ public final class LocalParts<K, V> {
                 plain,
                 new NearReads<>(plain.entries(), false),
                 isStandard ? setup.expiry() : ExpiryRules.UNSET);
-        this.state = ResultParts.of(results).state();
+        this.state = EngineParts.of(results).state();
         this.contents =
-                new LocalContents(Objects.requireNonNull(ResultParts.of(results).local()));
+                new MapAccess(Objects.requireNonNull(EngineParts.of(results).local()));
         this.expiry = new LocalExpiry(wiring.expiry(), contents, isStandard);
         this.warnings = new StateWarnings(settings.name(), contents);
         this.readsThrough = wiring.readsThrough();

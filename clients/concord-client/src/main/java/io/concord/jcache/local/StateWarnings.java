@@ -1,6 +1,6 @@
 package io.concord.jcache.local;
 
-import io.concord.cache.local.LocalContents;
+import io.concord.cache.local.MapAccess;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -18,7 +18,7 @@ final class StateWarnings {
     /** The end of each message. */
     final String remedy;
 
-    private final LocalContents contents;
+    private final MapAccess contents;
 
     /** Counts the updates of the last minute, by the hash codes of their keys. */
     private final Map<Integer, Integer> updates = new HashMap<>();
@@ -28,7 +28,7 @@ final class StateWarnings {
 
     private long sinceNanos = System.nanoTime();
 
-    StateWarnings(String cache, LocalContents contents) {
+    StateWarnings(String cache, MapAccess contents) {
         this.contents = contents;
         this.remedy = "If the cache holds state, such as counters, locks or sessions, set concord.client.caches."
                 + cache + ".values=shared";

@@ -2,7 +2,7 @@ package io.concord.cache.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.concord.cache.store.ResultStore;
+import io.concord.cache.store.Backend;
 import io.concord.jcache.api.OnUnavailable;
 import io.concord.jcache.api.Outage;
 import io.concord.jcache.api.ResultMode;
@@ -33,7 +33,7 @@ class AvailabilityTest {
         };
         Availability.of(
                 fake(Availability.Policy.class, (proxy, method, arguments) -> availability),
-                fake(ResultStore.class, store),
+                fake(Backend.class, store),
                 new Availability.Connection());
     }
 

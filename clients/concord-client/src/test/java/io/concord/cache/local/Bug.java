@@ -1,7 +1,7 @@
 package io.concord.cache.local;
 
 /** The bugs that the simulation plants around the real classes. {@link SubscriberSafeguard} has those inside them. */
-enum Bug {
+public enum Bug {
     NONE,
     // In the members
     ANSWER_AT_COMMIT,

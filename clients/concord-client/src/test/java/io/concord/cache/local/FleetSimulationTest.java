@@ -1,5 +1,6 @@
 package io.concord.cache.local;
 
+import io.concord.cache.local.values.SubscriberSafeguard;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.concord.cache.local.SimulatedApplication.Change;

@@ -1,5 +1,6 @@
 package io.concord.cache.local;
 
+import io.concord.cache.local.values.SubscriberSafeguard;
 import io.concord.cache.ChangeSet;
 import io.concord.core.operation.DataOperation;
 import io.concord.jcache.SimulatedManagers;
@@ -131,7 +132,7 @@ final class SimulatedApplication {
 
         Instance(Values values, Set<SubscriberSafeguard> safeguards) {
             this.values = values;
-            this.manager = MANAGERS.create(connection, connection, new LocalCaches(connection, connection, safeguards));
+            this.manager = MANAGERS.create(connection, connection, new LocalConnection(connection, connection, safeguards));
             manager.configureCaches(cache -> cache.resultModeByDefault(Optional.of(values), Optional.empty()));
         }
 

@@ -32,7 +32,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The transport and the clock of one instance. The clock is up to 0.9 % slow. */
-final class SimulatedConnection implements StoreConnection, Timer {
+public final class SimulatedConnection implements StoreConnection, Timer {
     private static final long TIMEOUT_MILLIS = 5_000;
     private static final long ATTEMPT_MILLIS = 1_000;
 
@@ -75,7 +75,7 @@ final class SimulatedConnection implements StoreConnection, Timer {
 
     private record Read(long atMillis, CompletableFuture<Outcome> answer) {}
 
-    SimulatedConnection(World world, SimulatedMembers members) {
+    public SimulatedConnection(World world, SimulatedMembers members) {
         this.world = world;
         this.members = members;
         this.originNanos = world.random.nextLong();

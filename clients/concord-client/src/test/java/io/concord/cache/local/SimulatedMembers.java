@@ -36,7 +36,7 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /** A leader and a follower around the real state machine and the real {@link Dismissals}. Consensus is assumed to be correct. */
-final class SimulatedMembers {
+public final class SimulatedMembers {
     static final long WAIT_MILLIS = 2_000;
     static final Author AUTHOR = new Author("https://issuer.example", "alice");
 
@@ -80,7 +80,7 @@ final class SimulatedMembers {
         }
     }
 
-    SimulatedMembers(World world, int formatLevel) {
+    public SimulatedMembers(World world, int formatLevel) {
         this.world = world;
         this.formatLevel = formatLevel;
         keyspace.reach(formatLevel);

@@ -7,7 +7,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 
 /** The time, the network and the planted bug of one schedule. All events run on one thread. Times are in milliseconds. */
-final class World {
+public final class World {
     final Random random;
     long now;
 
@@ -17,7 +17,7 @@ final class World {
     private final Bug planted;
     private final TreeMap<Long, List<Runnable>> events = new TreeMap<>();
 
-    World(long seed, Bug planted) {
+    public World(long seed, Bug planted) {
         this.random = new Random(new SplittableRandom(seed).nextLong());
         this.planted = planted;
     }

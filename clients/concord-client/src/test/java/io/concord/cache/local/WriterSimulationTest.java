@@ -1,5 +1,7 @@
 package io.concord.cache.local;
 
+import io.concord.cache.local.sending.NoticeKeys;
+import io.concord.cache.local.values.SubscriberSafeguard;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.concord.cache.local.SimulatedApplication.Change;
@@ -81,7 +83,7 @@ class WriterSimulationTest {
     }
 
     private CompletionStage<?> announce() {
-        var caches = new LocalCaches(writer.connection, writer.connection);
+        var caches = new LocalConnection(writer.connection, writer.connection);
         var keys = new NoticeKeys();
         keys.add(caches.open(new Namespace(tea.cache()), 1), List.of());
         return caches.notifier.beginShared(keys).arrived();

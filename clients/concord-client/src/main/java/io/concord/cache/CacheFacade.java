@@ -1,0 +1,474 @@
+package io.concord.cache;
+
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.LinkedHashSet;
+import io.concord.cache.internal.Availability;
+import io.concord.cache.internal.CommitSteps;
+import io.concord.cache.internal.DatabaseSession;
+import io.concord.cache.internal.LeaseWait;
+import io.concord.cache.internal.LocalHits;
+import io.concord.cache.operation.ClusterBackend;
+import io.concord.cache.setup.CacheSetup;
+import io.concord.cache.store.Caller;
+import io.concord.cache.store.CallerThread;
+import io.concord.cache.store.Backend.EntrySlot;
+import io.concord.cache.store.Backend.FillResult;
+import io.concord.cache.store.Backend.ReadResult;
+import io.concord.cache.store.Scope;
+import io.concord.cache.store.Stages;
+import io.concord.cache.store.ValueStore;
+import io.concord.core.model.Key;
+import io.concord.jcache.api.CachedResults;
+import io.concord.jcache.api.CallContext;
+import io.concord.jcache.api.ConcordCacheException;
+import io.concord.jcache.api.HitVerifier;
+import io.concord.jcache.api.LocalState;
+import io.concord.jcache.api.ResultPolicy;
+import io.concord.jcache.api.UnsupportedKeyException;
+import io.concord.spi.Failures;
+import java.util.Collection;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The entrance of the engine for one cache: answers a hit from memory, passes all other calls to {@link TransactionalCall}, and lets threads wait. */
+// Justification: the stages complete with null for a miss.
+@SuppressWarnings("NullAway")
+final class CacheFacade implements CachedResults, EngineParts.Source, LocalHits.Source, LeaseWait, CommitSteps, BulkRead.Source {
+    private static final Object ABSENT = new Object();
+
+    private final Parts cache;
+    private final CallContext call;
+
+    /** Whether this is the view {@link #forDirectPuts}. */
+    private final boolean hasDirectPuts;
+
+    /** The parts that all views of a cache share. */
+    record Parts(EngineParts stores, ValueSwitch values, Loads loads, CacheSetup setup) {}
+
+    CacheFacade(Parts cache, CallContext call, boolean hasDirectPuts) {
+        this.cache = cache;
+        this.call = call;
+        this.hasDirectPuts = hasDirectPuts;
+    }
+
+    private ValueStore values() {
+        return cache.values().current();
+    }
+
+    private ClusterBackend entries() {
+        return cache.stores().cluster();
+    }
+
+    private WriteOrder state() {
+        return cache.stores().state();
+    }
+
+    private ResultPolicy policy() {
+        return state().policy();
+    }
+
+    private Caller steps() {
+        return entries().steps();
+    }
+
+    @Override
+    public CachedResults in(CallContext context) {
+        return new CacheFacade(cache, context, hasDirectPuts);
+    }
+
+    @Override
+    public CachedResults forDirectPuts() {
+        return new CacheFacade(cache, call, true);
+    }
+
+    @Override
+    public boolean keepsEntries() {
+        return entries().keepsEntries();
+    }
+
+    @Override
+    public HitVerifier verifier() {
+        var outsideOfCalls = new CallContext.Fixed(null, OptionalLong.empty(), Object.class, false, false);
+        return new ResultVerifier(
+                in(outsideOfCalls),
+                key -> values().slot(key, steps(), outsideOfCalls),
+                cache.setup().isPrivate());
+    }
+
+    @Override
+    public Optional<LocalState> localState() {
+        return cache.values().localState();
+    }
+
+    @Override
+    public @Nullable LocalHits localHits() {
+        return cache.values().localHits();
+    }
+
+    @Override
+    public boolean putAfterMissIsLoad() {
+        return cache.stores().local() != null && cache.setup().putAfterMissIsLoad();
+    }
+
+    @Override
+    public boolean isLocal() {
+        return cache.values().isLocal();
+    }
+
+    @Override
+    public CompletionStage<?> whenReady() {
+        return isLocal() ? refreshStamp() : Stages.DONE;
+    }
+
+    @Override
+    public CompletionStage<?> whenReadyOrLate() {
+        return state().availability.limit(whenReady().thenApply(ready -> true), false);
+    }
+
+    private TransactionalCall rules() {
+        return new TransactionalCall(state(), call, hasDirectPuts);
+    }
+
+    @Override
+    public EngineParts parts() {
+        return cache.stores();
+    }
+
+    private @Nullable Object readFromMemory(Object key, @Nullable Object ifAbsent) {
+        return TransactionalCall.hasPrivateState(call) ? null : values().readFromMemory(key, call, ifAbsent);
+    }
+
+    private boolean hasSessionLoads() {
+        return SessionLoads.anyIn(DatabaseSession.Source.of(call).session());
+    }
+
+    @Override
+    public @Nullable Object get(Object key) {
+        // Only a miss pays for the search of the session.
+        boolean mayHaveSession = call instanceof DatabaseSession.Source;
+        var found = readFromMemory(key, mayHaveSession ? null : ABSENT);
+        if (found == null && mayHaveSession && isLocal() && !hasSessionLoads()) {
+            found = readFromMemory(key, ABSENT);
+        }
+        if (found == null) {
+            return awaitRead(key);
+        }
+        return found == ABSENT ? null : found;
+    }
+
+    private @Nullable Object awaitRead(Object key) {
+        var caller = new CallerThread(steps());
+        try {
+            return caller.await(read(key, caller));
+        } catch (ConcordCacheException e) {
+            if (!caller.isWaiting() && policy().isMiss(e)) {
+                return null;
+            }
+            throw e;
+        }
+    }
+
+    @Override
+    public Object get(Object key, Supplier<Object> loader) {
+        var hit = readFromMemory(key, null);
+        return hit != null ? hit : loadAfterMiss(key, loader);
+    }
+
+    private Object loadAfterMiss(Object key, Supplier<Object> loader) {
+        var values = values();
+        boolean needsNoWait = isLocal()
+                && state().store.isLeased()
+                && state().isApplied()
+                && !TransactionalCall.hasPrivateState(call)
+                && !hasSessionLoads();
+        var loaded = needsNoWait
+                ? cache.loads().loadAlone(call, values.slot(key, steps(), call), () -> timed(loader))
+                : null;
+        return loaded != null ? loaded : awaitLoad(key, loader);
+    }
+
+    private Object timed(Supplier<Object> loader) {
+        long since = System.nanoTime();
+        try {
+            return loader.get();
+        } finally {
+            countLoad(since);
+        }
+    }
+
+    private Object awaitLoad(Object key, Supplier<Object> loader) {
+        var caller = new CallerThread(steps());
+        var loaded = new AtomicReference<Object>();
+        try {
+            return caller.await(load(key, caller, () -> {
+                loaded.set(loader.get());
+                return CompletableFuture.completedFuture(loaded.get());
+            }));
+        } catch (ConcordCacheException e) {
+            if (caller.isWaiting() || (loaded.get() == null && !policy().isMiss(e))) {
+                throw e;
+            }
+            return Objects.requireNonNullElseGet(loaded.get(), loader);
+        }
+    }
+
+    @Override
+    public <K, V> Map<K, V> getAll(Set<K> keys, Function<Set<K>, Map<K, V>> loader) {
+        var caller = new CallerThread(steps());
+        var slots = new LinkedHashMap<K, EntrySlot>();
+        var values = values();
+        keys.forEach(key -> Optional.ofNullable(readable(values, key, caller)).ifPresent(slot -> slots.put(key, slot)));
+        var found = new HashMap<K, V>();
+        var uncached = new LinkedHashSet<>(keys);
+        try {
+            found.putAll(caller.await(cache.loads().getAll(slots, new BulkRead<>(loader, caller, true, misses -> {}))));
+            uncached.removeAll(slots.keySet());
+        } catch (ConcordCacheException e) {
+            if (caller.isWaiting() || !policy().isMiss(e)) {
+                throw e;
+            }
+        }
+        if (!uncached.isEmpty()) {
+            found.putAll(loader.apply(uncached));
+            found.keySet().retainAll(keys);
+        }
+        return found;
+    }
+
+    @Override
+    public CompletionStage<@Nullable Object> getAsync(Object key) {
+        var hit = readFromMemory(key, null);
+        return hit != null ? CompletableFuture.completedFuture(hit) : read(key, steps());
+    }
+
+    @Override
+    public CompletionStage<Object> getAsync(Object key, Supplier<CompletionStage<Object>> loader, Executor executor) {
+        var hit = readFromMemory(key, null);
+        return hit != null ? CompletableFuture.completedFuture(hit) : load(key, executor::execute, loader);
+    }
+
+    private CompletionStage<Object> read(Object key, Caller caller) {
+        var slot = readable(values(), key, caller);
+        return slot == null
+                ? CompletableFuture.completedFuture(null)
+                : rules().read(slot).thenApply(ReadResult::value);
+    }
+
+    private CompletionStage<Object> load(Object key, Caller caller, Supplier<CompletionStage<Object>> untimed) {
+        Supplier<CompletionStage<Object>> loader = () -> entries().activity().timed(untimed);
+        var values = values();
+        var slot = readable(values, key, caller);
+        var kept = slot == null ? key : values.keyForLoad(slot);
+        if (kept != key) {
+            slot = readable(values, kept, caller);
+        }
+        return slot == null
+                ? CompletableFuture.completedFuture(loader).thenComposeAsync(Supplier::get, caller)
+                : cache.loads().get(call, slot, loader);
+    }
+
+    /** Returns null if the key cannot be stored and that counts as a miss. */
+    private @Nullable EntrySlot readable(ValueStore values, Object key, Caller caller) {
+        try {
+            return values.slotToRead(key, caller, call);
+        } catch (UnsupportedKeyException e) {
+            entries().count(false, System.nanoTime());
+            entries().notRead(e);
+            if (policy().isMiss(e)) {
+                return null;
+            }
+            throw e;
+        }
+    }
+
+    private <T> CompletionStage<T> write(Object key, Function<EntrySlot, CompletionStage<T>> write) {
+        try {
+            return write.apply(values().slot(key, steps(), call));
+        } catch (UnsupportedKeyException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    /** If the key is not cached here, removes the entries that other clients may have for it, and then fails. */
+    private <T> CompletionStage<T> change(
+            Object key, @Nullable Object value, Function<EntrySlot, CompletionStage<T>> change) {
+        var values = values();
+        try {
+            var slot = hasDirectPuts && value != null
+                    ? values.slotToPut(key, value, steps(), call)
+                    : values.slot(key, steps(), call);
+            var aliases = values.aliases(slot);
+            return aliases.isEmpty()
+                    ? change.apply(slot)
+                    : evictAll(key, aliases).thenCombine(change.apply(slot), (evicted, result) -> result);
+        } catch (UnsupportedKeyException e) {
+            return evictAll(key, entries().namesToEvict(key)).thenCompose(evicted -> CompletableFuture.failedFuture(e));
+        }
+    }
+
+    private CompletionStage<?> evictAll(Object key, Collection<Key> names) {
+        return CompletableFuture.allOf(names.stream()
+                .map(name -> rules().evictAlias(name, () -> values().removeAlias(key, name))
+                        .toCompletableFuture())
+                .toArray(CompletableFuture<?>[]::new));
+    }
+
+    @Override
+    public void expectChange(@Nullable Object key, boolean isCertain) {
+        if (isLocal()) {
+            forEachScope(key, scope -> rules().plan(scope, isCertain));
+        }
+    }
+
+    @Override
+    public void evictAtEnd(@Nullable Object key) {
+        try {
+            forEachScope(key, rules()::evictAtEnd);
+        } catch (UnsupportedKeyException e) {
+            entries().namesToEvict(key).forEach(name -> rules().evictAtEnd(new Scope.One(name)));
+        }
+    }
+
+    private void forEachScope(@Nullable Object key, Consumer<Scope> action) {
+        if (key == null) {
+            action.accept(Scope.ALL);
+            return;
+        }
+        var values = values();
+        var slot = values.slot(key, steps(), call);
+        action.accept(slot.scope());
+        values.aliases(slot).forEach(alias -> action.accept(new Scope.One(alias)));
+    }
+
+    @Override
+    public CompletionStage<?> whenReachable() {
+        if (policy().isOffline()) {
+            return CompletableFuture.failedFuture(Availability.notSent());
+        }
+        var store = state().store;
+        return store.whenRouted()
+                .thenCompose(routed -> store.relay() != null
+                        ? Stages.DONE
+                        : entries().stamps().fetch().thenApply(answered -> true))
+                .whenComplete((done, failure) -> state().availability.note(failure));
+    }
+
+    @Override
+    public Supplier<@Nullable Object> snapshotKey(Object key) {
+        return values().snapshotKey(key);
+    }
+
+    @Override
+    public Supplier<@Nullable Object> snapshotValue(Object value) {
+        return values().snapshotValue(value);
+    }
+
+    @Override
+    public void countLoad(long sinceNanos) {
+        entries().activity().loaded(sinceNanos);
+    }
+
+    @Override
+    public long stamp() {
+        return state().store.stamp();
+    }
+
+    @Override
+    public long stampAt(long nanos) {
+        return entries().stampAt(nanos);
+    }
+
+    @Override
+    public CompletionStage<?> refreshStamp() {
+        return policy().isOffline() || state().availability.isInOutage()
+                ? CompletableFuture.completedFuture(false)
+                : values().refreshStamp()
+                        .whenComplete((done, failure) -> state().availability.note(failure))
+                        .handle((done, failure) -> failure == null || policy().isMiss(Failures.cause(failure)));
+    }
+
+    @Override
+    public CompletionStage<?> fill(Object key, Object value, long stamp) {
+        return write(key, slot -> rules().fill(slot, value, stamp)).exceptionally(failure -> {
+            entries().notStored(failure);
+            policy().notStored(failure);
+            return null;
+        });
+    }
+
+    @Override
+    public CompletionStage<?> fillOrEvict(Object key, Object value, long stamp) {
+        return change(key, value, slot -> rules().fillOrEvict(slot, value, stamp));
+    }
+
+    @Override
+    public CompletionStage<?> put(Object key, Object value, Set<String> tags) {
+        return change(key, value, slot -> rules().put(slot, value, tags));
+    }
+
+    @Override
+    public CompletionStage<?> put(Object key, Object value, Set<String> tags, long stamp) {
+        return change(key, value, slot -> rules().put(slot, value, tags, stamp));
+    }
+
+    @Override
+    public CompletionStage<@Nullable Object> putIfAbsent(Object key, Object value) {
+        if (state().availability.rollsBack() && policy().isOffline()) {
+            return CompletableFuture.failedFuture(Availability.notSent());
+        }
+        var tags = policy().tags(key, value);
+        try {
+            var values = values();
+            var slot = values.slotToCreate(key, steps(), call);
+            Supplier<CompletionStage<FillResult>> write = () -> values.create(slot, value, tags);
+            return (isLocal() && !state().availability.failsChanges()
+                            ? rules().createOrLoad(slot, value, write)
+                            : rules().create(slot, value, write))
+                    .thenApply(FillResult::existing);
+        } catch (UnsupportedKeyException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    @Override
+    public CompletionStage<Boolean> evict(Object key) {
+        return values().evict(key, () -> change(key, null, rules()::evict));
+    }
+
+    @Override
+    public CompletionStage<Boolean> clear() {
+        return values().clear(rules()::clear);
+    }
+
+    @Override
+    public CompletionStage<?> beforeTagEviction() {
+        return state().beforeTagEviction();
+    }
+
+    @Override
+    public void repeatTagEviction(String tag) {
+        rules().repeat(new Scope.Tagged(tag));
+    }
+
+    @Override
+    public void evictTagLater(String tag) {
+        state().evictLater(new Scope.Tagged(tag));
+    }
+
+    @Override
+    public CompletionStage<?> flush() {
+        return state().flush();
+    }
+}

@@ -1,0 +1,429 @@
+package io.concord.cache;
+
+import io.concord.cache.CacheChange.AfterRollback;
+import io.concord.cache.internal.DatabaseSession;
+import io.concord.cache.store.Backend.EntrySlot;
+import io.concord.cache.store.Backend.FillResult;
+import io.concord.cache.store.Backend.Held;
+import io.concord.cache.store.Backend.LoadOwner;
+import io.concord.cache.store.Backend.Put;
+import io.concord.cache.store.Backend.ReadResult;
+import io.concord.cache.store.Scope;
+import io.concord.cache.store.Stages;
+import io.concord.core.model.Key;
+import io.concord.jcache.api.CacheTransaction;
+import io.concord.jcache.api.CacheTransaction.Outcome;
+import io.concord.jcache.api.CallContext;
+import io.concord.jcache.api.ChangeGroup;
+import io.concord.spi.Failures;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One call's use of one cache. Its loads get the stamp of the oldest data that the call can have read, and its changes enter the
+ * {@link ChangeSet} of its transaction. If a value may be old, it is evicted. {@link io.concord.jcache.api.CachedResults} has the contracts.
+ *
+ * @param hasDirectPuts whether the application makes the puts itself, and not through an annotation
+ */
+public record TransactionalCall(WriteOrder cache, CallContext call, boolean hasDirectPuts, DatabaseSession.Source sessions) {
+    public TransactionalCall(WriteOrder cache, CallContext call, boolean hasDirectPuts) {
+        this(cache, call, hasDirectPuts, DatabaseSession.Source.of(call));
+    }
+
+    public TransactionalCall(WriteOrder cache, CallContext call) {
+        this(cache, call, false);
+    }
+
+    /** Returns a call that keeps this thread's transaction and session on any thread. */
+    static TransactionalCall fixed(WriteOrder cache, CallContext call) {
+        var session = DatabaseSession.Source.of(call).session();
+        return new TransactionalCall(cache, new CallContext.Fixed(call, call.transaction()), false, () -> session);
+    }
+
+    /** Returns whether the call's transaction may know better than the cache, so that a read must use a slot. */
+    public static boolean hasPrivateState(CallContext call) {
+        var transaction = transactionOfRead(call);
+        return transaction != null && (transaction.changes() != null || transaction.outer() != null);
+    }
+
+    private static @Nullable CacheTransaction transactionOfRead(CallContext call) {
+        return ChangeSet.anyHasPrivateState() ? call.transaction() : null;
+    }
+
+    ChangeSet.Own ownState(EntrySlot slot) {
+        return ChangeSet.ownState(transactionOfRead(call), cache, slot);
+    }
+
+    public CompletionStage<ReadResult> read(EntrySlot slot) {
+        long since = System.nanoTime();
+        var own = ownState(slot);
+        return readOwn(own, slot)
+                .thenCompose(value -> value != null || own.isChanged()
+                        ? CompletableFuture.completedFuture(new ReadResult(value, LoadOwner.UNDECIDED))
+                        : cache.read(slot, slot::read))
+                .whenComplete((read, failure) -> cache.store.count(failure == null && read.value() != null, since));
+    }
+
+    /** Completes with null if neither the transaction nor the session has a valid value of its own. */
+    CompletionStage<@Nullable Object> readOwn(ChangeSet.Own own, EntrySlot slot) {
+        var load =
+                own.load() != null || own.isChanged() ? own.load() : SessionLoads.find(sessions.session(), cache, slot);
+        if (own.isChanged() && own.put() == null && load == null) {
+            // The answer brings the stamp that the private load needs.
+            return cache.read(slot, () -> slot.read().thenApply(ignored -> new ReadResult(null, LoadOwner.UNDECIDED)))
+                    .thenApply(missed -> null);
+        }
+        if (own.put() != null || load == null || cache.policy.isOffline()) {
+            return CompletableFuture.completedFuture(
+                    own.put() == null ? null : own.put().read());
+        }
+        return cache.availability
+                .limit(load.value().isUnchangedSince(load.stamp()), false)
+                .handle((unchanged, failure) -> {
+                    if (failure != null) {
+                        cache.policy.isMiss(Failures.cause(failure));
+                    }
+                    return failure == null && unchanged ? load.value().read() : null;
+                });
+    }
+
+    /** Returns the stamp with which a load is stored that has missed at this one. */
+    public long aged(long stamp) {
+        var oldest = call.oldestData();
+        return stamp == 0 || oldest.isEmpty() || !cache.has(Safeguard.STAMP_OF_OLDEST_DATA)
+                ? stamp
+                : Math.min(stamp, Math.max(cache.store.createdStamp(), cache.store.stampAt(oldest.getAsLong())));
+    }
+
+    /** Completes when the caller may continue, which can be before the value is stored. */
+    public CompletionStage<FillResult> fill(EntrySlot slot, Object value, long stamp) {
+        var fill = awaitedFill(slot, value, stamp);
+        return cache.detach(fill, stamp) ? CompletableFuture.completedFuture(FillResult.NOTHING) : fill;
+    }
+
+    /** The value of a key that has changed during the transaction or session is stored only for them. */
+    CompletionStage<FillResult> awaitedFill(EntrySlot slot, Object value, long missStamp) {
+        var transaction = call.transaction();
+        if ((cache.policy.isOffline() && !cache.store.servesStale())
+                || call.isRollbackOnly()
+                || hasFailed(transaction)) {
+            return CompletableFuture.completedFuture(FillResult.NOTHING);
+        }
+        long stamp = cache.has(Safeguard.STAMP_BEFORE_LOAD) ? aged(missStamp) : cache.store.stamp();
+        boolean isChanged = ownState(slot).isChanged();
+        if (!isChanged) {
+            removeAtRollback(transaction, slot.scope());
+        }
+        return cache.fill(slot.scope(), () -> {
+            var tags = cache.policy.tags(slot.key(), value);
+            var session = !isChanged && stamp < missStamp ? sessions.session() : null;
+            var load = session != null || (transaction != null && (isChanged || stamp < missStamp))
+                    ? new ChangeSet.Load(slot.hold(value, tags), missStamp)
+                    : null;
+            Runnable forget = transaction != null && load != null ? keepPrivately(transaction, slot, load) : () -> {};
+            return isChanged
+                    ? CompletableFuture.completedFuture(FillResult.NOTHING)
+                    : slot.fill(value, tags, stamp, false).thenApply(filled -> {
+                        if (filled.stored() || filled.existing() != null) {
+                            forget.run();
+                        } else if (session != null && load != null) {
+                            SessionLoads.keep(session, cache, slot, load, transaction);
+                        }
+                        return droppedIfFailed(transaction, slot, filled);
+                    });
+        });
+    }
+
+    /** A rollback on another thread may have come before this value was stored. */
+    private FillResult droppedIfFailed(@Nullable CacheTransaction transaction, EntrySlot slot, FillResult filled) {
+        if (filled.stored() && hasFailed(transaction)) {
+            cache.store.dropLocally(slot.scope());
+        }
+        return filled;
+    }
+
+    private static boolean hasFailed(@Nullable CacheTransaction transaction) {
+        return transaction != null && transaction.hasFailed() && !transaction.isReadOnly();
+    }
+
+    /** Uses the outermost transaction, which has the snapshot. Returns an action that drops the value. */
+    private Runnable keepPrivately(CacheTransaction transaction, EntrySlot slot, ChangeSet.Load load) {
+        var outer = transaction.outer();
+        var owner = outer != null && outer.defers() ? outer : transaction;
+        return owner.defers() ? ChangeSet.of(owner).keepPrivately(cache, slot, load) : () -> {};
+    }
+
+    private void removeAtRollback(@Nullable CacheTransaction transaction, Scope entry) {
+        if (transaction != null && !transaction.isReadOnly() && cache.has(Safeguard.REMOVE_AT_ROLLBACK)) {
+            ChangeSet.of(transaction).addFill(cache, entry);
+        }
+    }
+
+    /** Removes only an existing entry: otherwise the late loads of a popular key would invalidate each other for ever. */
+    public CompletionStage<?> fillOrEvict(EntrySlot slot, Object value, long missStamp) {
+        var transaction = call.transaction();
+        long stamp = aged(missStamp);
+        // Before the commit, other instances would load the old row again.
+        boolean waits = hasDirectPuts && cache.store.isLocal() && transaction != null && transaction.defers();
+        if (waits || putsAtOnce() || ownState(slot).isChanged() || hasFailed(transaction)) {
+            return put(slot, value, Set.of(), stamp);
+        }
+        removeAtRollback(transaction, slot.scope());
+        return cache.changeOrPostpone(
+                slot.scope(),
+                () -> replace(slot, value, stamp)
+                        .thenApply(filled -> droppedIfFailed(transaction, slot, filled))
+                        .thenCompose(filled -> cache.discardUnless(filled.existing() == null, slot.scope())));
+    }
+
+    /** A read that has given up can leave the stamp 0, with which the cluster would check nothing. */
+    private CompletionStage<FillResult> replace(EntrySlot slot, Object value, long stamp) {
+        var tags = cache.policy.tags(slot.key(), value);
+        return stamp != 0 || cache.store.isLocal() || !cache.availability.limitsReads()
+                ? slot.fill(value, tags, stamp, true)
+                : cache.store
+                        .whenOpen()
+                        .thenCompose(open -> cache.store.stamp() == 0
+                                ? slot.fill(value, tags, 0, true)
+                                : cache.store.discard(slot.scope()).thenApply(done -> FillResult.NOTHING));
+    }
+
+    /** Outside of a transaction, the put replaces whatever the entry has. Within one, the key must not change before the commit. */
+    public CompletionStage<?> put(EntrySlot slot, Object value, Set<String> tags) {
+        var transaction = transactionOfChange();
+        return transaction == null
+                ? cache.changeOrPostpone(slot.scope(), () -> slot.put(value, allTags(slot, value, tags)))
+                : put(slot, value, tags, transaction.defers() ? cache.store.stamp() : Put.ANY_TIME);
+    }
+
+    /** Stores the value unless its key has changed after the stamp, and otherwise evicts the key. */
+    public CompletionStage<?> put(EntrySlot slot, Object value, Set<String> tags, long stamp) {
+        var transaction = transactionOfChange();
+        if (putsAtOnce()) {
+            if (cache.policy.isOffline()) {
+                // The cluster can return before the commit, and other instances then load the old row.
+                repeat(slot.scope());
+            }
+            return cache.changeOrPostpone(slot.scope(), () -> {
+                var all = allTags(slot, value, tags);
+                keepAfterEnd(transaction, slot, value, all);
+                return slot.put(value, all);
+            });
+        }
+        if (hasFailed(transaction)) {
+            return submit(CacheChange.evicting(cache, slot.scope(), null));
+        }
+        if (!cache.store.allowsDelay()) {
+            repeat(slot.scope());
+            return cache.changeOrPostpone(slot.scope(), () -> slot.put(value, allTags(slot, value, tags)));
+        }
+        Held held;
+        try {
+            held = slot.hold(value, allTags(slot, value, tags));
+        } catch (RuntimeException e) {
+            repeat(slot.scope());
+            return cache.changeOrPostpone(slot.scope(), () -> CompletableFuture.failedFuture(e));
+        }
+        long since = stamp == Put.ANY_TIME
+                ? stamp
+                : Math.max(stamp, ChangeSet.stampOfOwnChange(transaction, cache, slot.scope()));
+        var put = CacheChange.putting(cache, slot.scope(), held, since);
+        if (transaction != null && transaction.isReadOnly()) {
+            put.afterRollback = AfterRollback.STORE;
+        }
+        return submit(put);
+    }
+
+    /** Such a value, for example a count of failed logins, does not depend on the database. */
+    private boolean putsAtOnce() {
+        return hasDirectPuts && cache.store.keepsEntries();
+    }
+
+    /** Keeps the end of a transaction from removing a value that is stored now, because of an earlier load, eviction or clear. */
+    private void keepAfterEnd(@Nullable CacheTransaction transaction, EntrySlot slot, Object value, Set<String> tags) {
+        if (transaction == null) {
+            return;
+        }
+        boolean isCleared = false;
+        for (var each = transaction; each != null; each = each.outer()) {
+            isCleared |= each.changes() instanceof ChangeSet set && set.withdraw(cache, slot);
+        }
+        if (isCleared) {
+            var again = CacheChange.putting(cache, slot.scope(), slot.hold(value, tags), Put.ANY_TIME);
+            again.isSent = true;
+            again.isPrivate = transaction.defers();
+            again.afterRollback = AfterRollback.STORE_AFTER_CLEAR;
+            record(transaction, again);
+        } else if (cache.store.isLocal()) {
+            plan(slot.scope(), false);
+            transaction.atEnd(
+                    List.of(cache, slot.identity()),
+                    outcome -> outcome == Outcome.ROLLED_BACK
+                            ? Stages.DONE
+                            : cache.policy.atTransactionEnd(putAgain(slot, tags)));
+        }
+    }
+
+    /** Other instances can have loaded the old row before the commit. Uses the present value, which may be that of a later put. */
+    private CompletionStage<?> putAgain(EntrySlot slot, Set<String> tags) {
+        return cache.readWithoutLimit(slot, slot::read)
+                .thenCompose(read -> cache.changeOrPostpone(slot.scope(), () -> {
+                    var present = read.value();
+                    return (present == null ? cache.store.discard(slot.scope()) : slot.put(present, tags))
+                            .thenApply(done -> true);
+                }));
+    }
+
+    private Set<String> allTags(EntrySlot slot, Object value, Set<String> tags) {
+        var all = new LinkedHashSet<>(cache.policy.tags(slot.key(), value));
+        all.addAll(tags);
+        return all;
+    }
+
+    /** Runs a conditional write of the entry, once this instance's earlier changes are settled. A waiting change is sent first. */
+    public CompletionStage<FillResult> create(
+            EntrySlot slot, Object value, Supplier<CompletionStage<FillResult>> write) {
+        var scope = slot.scope();
+        var transaction = call.transaction();
+        var own = ownState(slot);
+        var put = own.put() == null ? null : own.put().read();
+        if (put != null) {
+            return CompletableFuture.completedFuture(new FillResult(false, put));
+        }
+        if (own.isChanged()) {
+            repeat(scope);
+            cache.changeOrPostpone(scope, () -> cache.store.discard(scope));
+        }
+        if (putsAtOnce()) {
+            return cache.afterEarlierChanges(scope, write).thenApply(filled -> {
+                if (filled.stored()) {
+                    keepAfterEnd(transaction, slot, value, allTags(slot, value, Set.of()));
+                }
+                return filled;
+            });
+        }
+        return cache.afterEarlierChanges(scope, write)
+                .whenComplete((filled, failure) -> {
+                    if (failure != null || filled.stored()) {
+                        removeAtRollback(transaction, slot.scope());
+                    }
+                })
+                .thenCompose(filled -> filled.stored() && hasFailed(transaction)
+                        ? cache.changeOrPostpone(
+                                scope, () -> cache.store.discard(scope).thenApply(done -> filled))
+                        : CompletableFuture.completedFuture(filled));
+    }
+
+    /** Like {@link #create}, for a local cache that tolerates outages. Without a lease, the call is a read and a load. */
+    CompletionStage<FillResult> createOrLoad(
+            EntrySlot slot, Object value, Supplier<CompletionStage<FillResult>> write) {
+        var fixed = new TransactionalCall(cache, new CallContext.Fixed(call, call.transaction()), hasDirectPuts);
+        var created = cache.store.isLeased()
+                ? create(slot, value, write)
+                : read(slot).thenCompose(found -> {
+                    if (found.value() != null) {
+                        return CompletableFuture.completedFuture(new FillResult(false, found.value()));
+                    }
+                    return found.loadOwner() == LoadOwner.OFFLINE || cache.policy.isOffline()
+                            ? fixed.fill(slot, value, cache.store.stamp())
+                            : fixed.create(slot, value, write);
+                });
+        return created.exceptionallyCompose(failure -> cache.availability.toleratesRead(failure)
+                ? CompletableFuture.completedFuture(FillResult.NOTHING)
+                : CompletableFuture.failedFuture(failure));
+    }
+
+    public CompletionStage<Boolean> evict(EntrySlot slot) {
+        boolean hasOwnPut = ownState(slot).put() != null;
+        var evicted = submit(CacheChange.evicting(cache, slot.scope(), slot::remove));
+        return hasOwnPut ? evicted.thenApply(found -> true) : evicted;
+    }
+
+    /** Evicts another name of a key. */
+    public CompletionStage<Boolean> evictAlias(Key name, Supplier<CompletionStage<Boolean>> removal) {
+        return submit(CacheChange.evicting(cache, new Scope.One(name), removal));
+    }
+
+    /** See {@link io.concord.jcache.api.CachedResults#expectChange}. */
+    public void plan(Scope scope, boolean isCertain) {
+        var transaction = call.transaction();
+        if (transaction != null
+                && !transaction.open().hasEnded()
+                && (cache.availability.rollsBack()
+                        || (!cache.policy.isOffline() && !cache.availability.isInOutage()))) {
+            ChangeSet.of(transaction).plan(new Delivery.Planned(cache, scope, isCertain));
+        }
+    }
+
+    public CompletionStage<Boolean> clear() {
+        return submit(CacheChange.evicting(cache, Scope.ALL, cache.store::clear));
+    }
+
+    /** Lets the transaction evict a scope at its end, which the caller changes now. */
+    public void repeat(Scope scope) {
+        var change = CacheChange.evicting(cache, scope, null);
+        change.isSent = true;
+        record(transactionOfChange(), change);
+    }
+
+    /** See {@link io.concord.cache.internal.CommitSteps#evictAtEnd}. */
+    void evictAtEnd(Scope scope) {
+        var change = CacheChange.evicting(cache, scope, null);
+        change.isSent = true;
+        change.isPrivate = true;
+        skipAfterRollback(change, true);
+        record(call.transaction(), change);
+    }
+
+    @SuppressWarnings("deprecation")
+    private @Nullable CacheTransaction transactionOfChange() {
+        var own = call.transaction();
+        return own == null ? ChangeGroup.collecting() : own;
+    }
+
+    /** Leaves a change to its transaction, or sends it now and lets the transaction repeat it. */
+    private CompletionStage<Boolean> submit(CacheChange change) {
+        var transaction = transactionOfChange();
+        change.isPrivate = transaction != null && transaction.defers();
+        if (transaction != null && change.isPrivate && cache.store.allowsDelay() && transaction.defer()) {
+            change.isAwaited = transaction.open().isEnding();
+            // A local put can have the cached object itself, which the transaction has changed.
+            skipAfterRollback(change, change.value != null && !cache.store.isLocal());
+            record(transaction, change);
+        } else {
+            skipAfterRollback(change, change.value == null);
+            if (change.value != null && cache.store.keepsEntries()) {
+                removeAtRollback(transaction, change.scope);
+            }
+            change.isSent = true;
+            record(transaction, change);
+            Delivery.last(List.of(change), new Announcements(), Stages.DONE);
+        }
+        return change.first;
+    }
+
+    /** A rollback has nothing to undo for a put that still waits, or for an eviction that is done. */
+    private void skipAfterRollback(CacheChange change, boolean needsNoUndo) {
+        if (needsNoUndo && change.afterRollback == AfterRollback.EVICT && cache.store.keepsEntries()) {
+            change.afterRollback = AfterRollback.SKIP;
+        }
+    }
+
+    private void record(@Nullable CacheTransaction transaction, CacheChange change) {
+        if (transaction == null
+                || transaction.open().hasEnded()
+                || (change.isSent && !cache.has(Safeguard.EVICT_AT_END))) {
+            return;
+        }
+        ChangeSet.of(transaction).add(change);
+        var outer = transaction.outer();
+        if (outer != null && outer.changes() instanceof ChangeSet set) {
+            set.forgetLoads(change);
+        }
+    }
+}

@@ -1,0 +1,338 @@
+package io.concord.cache;
+
+import io.concord.cache.internal.Availability;
+import io.concord.cache.store.OwnWrites;
+import io.concord.cache.store.Backend;
+import io.concord.cache.store.Backend.EntrySlot;
+import io.concord.cache.store.Backend.FillResult;
+import io.concord.cache.store.Backend.LoadOwner;
+import io.concord.cache.store.Backend.ReadResult;
+import io.concord.cache.store.Scope;
+import io.concord.cache.store.Stages;
+import io.concord.jcache.api.ResultPolicy;
+import io.concord.spi.Failures;
+import java.util.EnumSet;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * Orders this instance's reads and writes of one cache, whatever call they belong to. A read waits for the writes of its entry, unless
+ * they have acted here already. A change that fails is resent as an eviction. Thread-safe.
+ */
+public final class WriteOrder implements OwnWrites {
+    private static final System.Logger LOG = System.getLogger(WriteOrder.class.getName());
+    private static final int DETACHED_MAX = 64;
+    private static final int UNSTORED_MAX = 1_024;
+
+    final Backend store;
+    final ResultPolicy policy;
+    public final Availability availability;
+
+    /** Keys whose last value could not be stored. */
+    final Set<Scope> unstored = ConcurrentHashMap.newKeySet();
+
+    /** Learns of each change before it starts. */
+    volatile Consumer<Scope> changeListener = scope -> {};
+
+    private final Set<Safeguard> safeguards;
+    private final EvictionRetries.Failed failed;
+
+    /** Counts the writes under way, and one more while evictions wait for their retry. */
+    private final AtomicInteger unsettled = new AtomicInteger();
+
+    private final PendingWrites writes = new PendingWrites(unsettled);
+
+    /** Like {@link #unsettled}, without the notices that this instance has applied. A local hit reads only this. */
+    private final AtomicInteger unapplied = new AtomicInteger();
+
+    private final PendingWrites awaitedByReads = new PendingWrites(unapplied);
+
+    /** The writes that an eviction must not overtake. Evictions among themselves need no order. */
+    private final PendingWrites storing = new PendingWrites(new AtomicInteger());
+
+    private final Semaphore detached = new Semaphore(DETACHED_MAX);
+    private final AtomicBoolean hasExplainedDroppedLoads = new AtomicBoolean();
+
+    WriteOrder(Backend store, ResultPolicy policy, EvictionRetries evictionRetries) {
+        this(store, policy, evictionRetries, new Availability.Connection(), EnumSet.allOf(Safeguard.class));
+    }
+
+    /** The caches of a manager share the retries and the connection. */
+    WriteOrder(
+            Backend store,
+            ResultPolicy policy,
+            EvictionRetries evictionRetries,
+            Availability.Connection waits,
+            Set<Safeguard> safeguards) {
+        this.store = store;
+        this.policy = policy;
+        this.safeguards = safeguards;
+        this.failed = evictionRetries.new Failed(store, step -> {
+            unsettled.addAndGet(step);
+            unapplied.addAndGet(step);
+        });
+        this.availability = Availability.of(policy, store, waits);
+    }
+
+    @Override
+    public ResultPolicy policy() {
+        return policy;
+    }
+
+    boolean has(Safeguard safeguard) {
+        return safeguards.contains(safeguard);
+    }
+
+    @Override
+    public boolean isSettled() {
+        return unsettled.get() == 0;
+    }
+
+    @Override
+    public boolean isSettled(Scope scope) {
+        return !writes.concern(scope) && failed.isEmpty();
+    }
+
+    @Override
+    public boolean isApplied() {
+        return unapplied.get() == 0;
+    }
+
+    @Override
+    public boolean isApplied(Scope scope) {
+        return !awaitedByReads.concern(scope) && failed.isEmpty();
+    }
+
+    boolean hasUnsent() {
+        return !failed.isEmpty();
+    }
+
+    /** Does not count the read. */
+    CompletionStage<ReadResult> read(EntrySlot slot, Supplier<CompletionStage<ReadResult>> read) {
+        Supplier<CompletionStage<ReadResult>> whole = () -> readWithoutLimit(slot, read);
+        return !isApplied(slot.scope()) && store.isLeased()
+                ? availability.readAfterChanges(whole, () -> new ReadResult(null, LoadOwner.OFFLINE))
+                : availability.read(whole, () -> skip(slot));
+    }
+
+    /** Answers a read without the cluster. */
+    ReadResult skip(EntrySlot slot) {
+        store.skipped();
+        return offline(slot);
+    }
+
+    CompletionStage<ReadResult> readWithoutLimit(EntrySlot slot, Supplier<CompletionStage<ReadResult>> read) {
+        if (policy.isOffline()) {
+            return CompletableFuture.completedFuture(skip(slot));
+        }
+        var readResult = isApplied(slot.scope()) || !has(Safeguard.EVICT_BEFORE_READ)
+                ? read.get()
+                : whenApplied(slot.scope()).thenCompose(applied -> read.get());
+        return readResult.thenCompose(this::afterRead).exceptionally(failure -> {
+            store.notRead(failure);
+            if (!policy.isMiss(Failures.cause(failure))) {
+                throw new CompletionException(Failures.cause(failure));
+            }
+            return Stages.isOutage(failure) ? offline(slot) : new ReadResult(null, LoadOwner.UNDECIDED);
+        });
+    }
+
+    /** Each answer may raise the stamp, which later transactions begin with. */
+    private CompletionStage<ReadResult> afterRead(ReadResult result) {
+        store.stamp();
+        return result.value() == null
+                ? store.afterMiss().thenApply(current -> result)
+                : CompletableFuture.completedFuture(result);
+    }
+
+    private ReadResult offline(EntrySlot slot) {
+        return new ReadResult(store.servesStale() ? slot.stale() : null, LoadOwner.OFFLINE);
+    }
+
+    private CompletionStage<?> whenApplied(Scope scope) {
+        return availability.after(awaitedByReads.ended(scope)).thenCompose(ended -> failed.resend());
+    }
+
+    /** Runs the write of a loaded value. Its failure goes only to the policy. */
+    CompletionStage<FillResult> fill(Scope entry, Supplier<CompletionStage<FillResult>> write) {
+        var started = Stages.of(write);
+        if (started.isDone() && !started.isCompletedExceptionally() && unstored.isEmpty()) {
+            return started;
+        }
+        var ended = track(entry, started).handle((filled, failure) -> {
+            if (failure == null || Stages.isOutage(failure)) {
+                unstored.remove(entry);
+            } else {
+ noteUnstored(entry);
+ }
+            if (failure != null) {
+                notStored(failure);
+            }
+            return failure == null ? filled : FillResult.NOTHING;
+        });
+        return availability.limit(ended, FillResult.NOTHING);
+    }
+
+    void noteUnstored(Scope entry) {
+        if (unstored.add(entry) && unstored.size() > UNSTORED_MAX) {
+            unstored.clear();
+        }
+    }
+
+    /**
+     * Returns whether a fill continues without its caller. Its stamp keeps it from undoing a later change, and this instance's reads
+     * of the entry wait for it.
+     */
+    boolean detach(CompletionStage<?> fill, long stamp) {
+        if (stamp == 0 || !store.fillsInBackground() || !detached.tryAcquire()) {
+            return false;
+        }
+        fill.whenComplete((filled, failure) -> detached.release());
+        return true;
+    }
+
+    void notStored(Throwable failure) {
+        store.notStored(failure);
+        policy.notStored(Failures.cause(failure));
+    }
+
+    <T> CompletionStage<T> afterEarlierChanges(Scope entry, Supplier<CompletionStage<T>> write) {
+        return track(
+                entry,
+                whenApplied(entry)
+                        .thenCompose(applied -> write.get())
+                        .whenComplete((done, failure) -> availability.note(failure)));
+    }
+
+    private <T> CompletionStage<T> track(Scope scope, CompletionStage<T> write) {
+        return writes.track(scope, storing.track(scope, awaitedByReads.track(scope, write)));
+    }
+
+    /** Runs a write that invalidates the scope. If it fails, the old values go as soon as possible. */
+    <T> CompletionStage<T> change(Scope scope, Supplier<CompletionStage<T>> write) {
+        return writes.track(scope, storing.track(scope, started(scope, write)));
+    }
+
+    /** Like {@link #change}, for a write that is not part of a {@link Delivery}. In an outage, only its key is remembered. */
+    <T> CompletionStage<T> changeOrPostpone(Scope scope, Supplier<CompletionStage<T>> write) {
+        return policy.isOffline() && postpone(scope)
+                ? CompletableFuture.failedFuture(Availability.notSent())
+                : change(scope, write);
+    }
+
+    /** Remembers a change as an eviction during an outage. Returns false if the caller must send it. */
+    boolean postpone(Scope scope) {
+        if (!availability.isInOutage() || !store.allowsDelay()) {
+            return false;
+        }
+        changeListener.accept(scope);
+        evictLater(scope);
+        // If the outage has just ended, the recovery may not have seen this eviction.
+        return availability.isInOutage();
+    }
+
+    /** Like {@link #change}, for a write that stores no value. */
+    <T> CompletionStage<T> evict(Scope scope, Supplier<CompletionStage<T>> write) {
+        return writes.track(scope, started(scope, write));
+    }
+
+    /** Drops this instance's values and loads, before a change. */
+    void forget(Scope scope) {
+        changeListener.accept(scope);
+        store.forget(scope);
+    }
+
+    /** See {@link Backend#dropLocally}. */
+    void dropLocally(Scope scope) {
+        changeListener.accept(scope);
+        store.dropLocally(scope);
+    }
+
+    /** Tells once how a transaction that only reads can keep its loads. */
+    void explainDroppedLoads() {
+        if (policy instanceof Availability.Policy && !hasExplainedDroppedLoads.getAndSet(true)) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "cache '" + store.name() + "': a rollback has dropped the values that its transaction had loaded,"
+                            + " because they can contain uncommitted data. If the transaction only reads, declare it with"
+                            + " @Transactional(readOnly = true). In Jakarta EE, name its exception in dontRollbackOn");
+        }
+    }
+
+    /** Returns whether {@link Backend#relay} is current. */
+    boolean isRouted() {
+        var routed = store.whenRouted().toCompletableFuture();
+        return routed.isDone() && !routed.isCompletedExceptionally();
+    }
+
+    private <T> CompletionStage<T> started(Scope scope, Supplier<CompletionStage<T>> write) {
+        boolean appliesAtOnce = store.appliesAtOnce(scope);
+        forget(scope);
+        var ended = Stages.of(write)
+                .whenComplete((done, failure) -> {
+                    store.stamp();
+                    availability.note(failure);
+                })
+                .exceptionallyCompose(failure ->
+                        removeAfter(failure, scope).thenCompose(removed -> CompletableFuture.failedFuture(failure)));
+        return appliesAtOnce ? ended : awaitedByReads.track(scope, ended);
+    }
+
+    /** Removes the old value after a failed change, now or later. Fails if the value is still there. */
+    private CompletionStage<Boolean> removeAfter(Throwable failure, Scope scope) {
+        var removed = Stages.isOutage(failure)
+                ? CompletableFuture.<Boolean>failedFuture(failure)
+                : Stages.of(() -> discardUnless(!has(Safeguard.REMOVE_IF_NOT_STORED), scope));
+        return removed.whenComplete((done, again) -> {
+            if (again != null && Stages.isRetryable(again)) {
+                evictLater(scope);
+            }
+        });
+    }
+
+    /** Completes with {@code keep}. */
+    CompletionStage<Boolean> discardUnless(boolean keep, Scope scope) {
+        return keep ? Stages.DONE : store.discard(scope).thenApply(done -> false);
+    }
+
+    /** Completes when a write can go out at once, and cannot overtake an earlier one of this instance that it depends on. */
+    CompletionStage<?> whenFree(Scope scope, boolean stores) {
+        var earlier =
+                availability.after((stores ? writes : storing).ended(scope)).toCompletableFuture();
+        // Notices act in the order of their start, so none waits for the confirmation of another.
+        var free = earlier.isDone()
+                ? earlier
+                : store.whenRouted()
+                        .thenCompose(routed ->
+                                store.relay() == null ? earlier : availability.after(store.whenEvictionsStarted()));
+        return free.thenCompose(ended -> store.whenOpen());
+    }
+
+    public CompletionStage<?> beforeTagEviction() {
+        // With stamps, the cluster refuses exactly the loads that have the tag.
+        if (store.stamp() == 0) {
+            changeListener.accept(Scope.ALL);
+        }
+        return availability.after(awaitedByReads.ended(Scope.ALL));
+    }
+
+    public void evictLater(Scope scope) {
+        store.forgetUnsent(scope);
+        if (has(Safeguard.REMEMBER_EVICTIONS)) {
+            failed.add(scope);
+        }
+    }
+
+    @Override
+    public CompletionStage<?> flush() {
+        return writes.ended(Scope.ALL).thenCompose(ended -> failed.resend());
+    }
+}

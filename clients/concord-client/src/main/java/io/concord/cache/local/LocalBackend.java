@@ -1,0 +1,569 @@
+package io.concord.cache.local;
+
+import org.junit.jupiter.api.Named;
+import io.concord.cache.store.Backend.Put;
+import io.concord.cache.local.sending.NoticeSource;
+import io.concord.cache.local.sending.OwnChange;
+import io.concord.cache.local.values.LeasedValues;
+import io.concord.cache.local.values.LocalMap;
+import io.concord.cache.local.values.KeyVersions;
+import io.concord.cache.local.values.CacheCursor;
+import io.concord.settings.CacheSetting;
+import io.concord.cache.setup.ExpiryRules;
+import io.concord.settings.SettingValue;
+import static io.concord.core.operation.Invalidated.Slot.NO_DIGEST;
+
+import io.concord.cache.objects.HeapSize;
+import io.concord.cache.operation.ClusterBackend;
+import io.concord.cache.setup.CacheSetup;
+import io.concord.cache.statistics.CacheStatistics;
+import io.concord.cache.store.Caller;
+import io.concord.cache.store.OwnWrites;
+import io.concord.cache.store.Relay;
+import io.concord.cache.store.Backend;
+import io.concord.cache.store.Scope;
+import io.concord.core.model.Key;
+import io.concord.core.model.Tag;
+import io.concord.core.model.Tags;
+import io.concord.core.operation.Subscribe;
+import io.concord.core.protocol.client.CacheCounts.Count;
+import io.concord.jcache.api.DropReason;
+import io.concord.jcache.codec.LocalKeys;
+import io.concord.transport.StoreConnection;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import java.util.function.LongFunction;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The local values of a cache as the engine uses them. Evictions are notices while the cache is relayed. Otherwise they are
+ * those of the shared cache, which the cluster reports to all instances.
+ */
+public final class LocalBackend implements Backend, NoticeSource {
+    final ClusterBackend cluster;
+    final Subscription subscription;
+    final LeasedValues cache;
+    final AtomicLong changes = new AtomicLong();
+    final KeyVersions versions;
+    final DirectPuts directPuts;
+    private final StoreConnection connection;
+    private final CacheStatistics statistics;
+    private final LocalKeys keys;
+    private final Set<Class<?>> ambiguousClasses = ConcurrentHashMap.newKeySet();
+    private final ExpiryRules expiry;
+    private final long weightMax;
+
+    /** The default limit of entries if the application has set only {@code max-size}; otherwise 0. */
+    private final long unexpectedLimit;
+
+    private final boolean servesStale;
+    private final long staleNanosMax;
+    private volatile BooleanSupplier isOffline = () -> false;
+
+    public LocalBackend(ClusterBackend cluster, Subscription subscription, CacheSetup setup, ExpiryRules expiry, boolean servesStale) {
+        this.cluster = cluster;
+        this.subscription = subscription;
+        this.cache = subscription.cache();
+        this.versions = cache.versions(cluster.prefix());
+        this.connection = subscription.connection();
+        this.statistics = cluster.entries().statistics();
+        this.keys = cluster.entries().store().keys().ofLocalValues();
+        this.expiry = expiry.isFixed() ? new ExpiryRules.Times(expiry.timeToLive(), expiry.timeToIdle()) : expiry;
+        this.weightMax = setup.localWeightMax();
+        var entriesMax = setup.find(CacheSetting.MAX_ENTRIES);
+        this.unexpectedLimit = weightMax != Long.MAX_VALUE && entriesMax.origin().equals(SettingValue.DEFAULT) ? entriesMax.value() : 0;
+        this.servesStale = servesStale;
+        this.staleNanosMax = nanos(setup.get(CacheSetting.STALE_MAX_AGE));
+        this.directPuts = new DirectPuts(expiry, cache.changed, this::warnOfMutualEvictions);
+    }
+
+    private void warnOfMutualEvictions(String reason) {
+        cluster.activity().problem("the instances evict each other with get and put; see the application's log");
+        cache.warnOnce(
+                "loads a key again and again with get and put, and each put evicts it in the other instances",
+                reason
+                        + ". Load with @Cacheable or get(key, loader), or set put-after-miss=load or values=shared for this cache");
+    }
+
+    /** Returns false while the cluster is too old, so that the values are shared. */
+    @Override
+    public boolean isLocal() {
+        return subscription.isSupported();
+    }
+
+    @Override
+    public String name() {
+        return cluster.name();
+    }
+
+    public LocalKeys keys() {
+        return keys;
+    }
+
+    /** Returns the time by which values expire. A test can advance it. */
+    long clock() {
+        return connection.nanoTime();
+    }
+
+    @Override
+    public boolean isLeased() {
+        return cache.isLeased(connection.nanoTime());
+    }
+
+    @Override
+    public boolean hasLostLease() {
+        return cache.cursor.mode != CacheCursor.Mode.UNKNOWN && !isLeased();
+    }
+
+    @Override
+    public boolean appliesAtOnce(Scope scope) {
+        return !(scope instanceof Scope.Tagged)
+                && subscription.isRelayed()
+                && isLeased()
+                && subscription.lastTurn().isDone();
+    }
+
+    @Override
+    public CompletionStage<?> whenEvictionsStarted() {
+        return subscription.lastTurn();
+    }
+
+    /** Completes with whether a call that begins now may use the values. */
+    public CompletionStage<Boolean> whenValid() {
+        return isLeased() ? CompletableFuture.completedFuture(true) : subscription.validate();
+    }
+
+    Key name(LocalMap.Entry entry, Object storedKey) {
+        var name = entry.name();
+        return name != null ? name : keys.name(storedKey).name();
+    }
+
+    /** Returns the slot of a row, whose adapter handles a cluster that is too old. */
+    public LocalSlot slot(Object key, Caller caller, OwnWrites state) {
+        return new LocalSlot(this, state, key, named(key), caller, false, Optional::empty);
+    }
+
+    LocalKeys.Named named(Object key) {
+        cluster.requireOpen();
+        var named = keys.name(cluster.stored(Objects.requireNonNull(key, "key")));
+        if (!named.isExact() && ambiguousClasses.add(key.getClass())) {
+            warnOfAmbiguity(key.getClass(), named);
+        }
+        versions.keysOf(named);
+        return named;
+    }
+
+    private void warnOfAmbiguity(Class<?> type, LocalKeys.Named key) {
+        // The reason can quote the key.
+        var reason = isPrivate() ? "an equal key may have other data" : key.ambiguity();
+        var remedy = keys.declarationOf(key)
+                .map(line -> ". If equals compares the class and all fields exactly, set " + line);
+        cache.warnOnce(
+                "drops the values of some keys at each eviction of any key. One has the class " + type.getName(),
+                reason + remedy.orElse(""));
+    }
+
+    /** Returns the value in memory, valid or not. */
+    public @Nullable Object find(Object storedKey) {
+        var entry = cache.find(storedKey, connection.nanoTime());
+        return entry == null ? null : entry.value();
+    }
+
+    /** Returns the value for an outage. Drops one that is too old, so that the next load takes its place. */
+    @Nullable Object findStale(Object storedKey) {
+        long now = connection.nanoTime();
+        var entry = cache.find(storedKey, now);
+        if (entry == null) {
+            return null;
+        }
+        if (now - entry.storedNanos() < staleNanosMax || wasConfirmedAfter(now - staleNanosMax)) {
+            return entry.value();
+        }
+        cache.drop(storedKey, entry.value(), DropReason.EXPIRED);
+        return null;
+    }
+
+    /** All values were current when the last renewal of the lease began. */
+    private boolean wasConfirmedAfter(long nanos) {
+        return cache.isLeased(nanos + TimeUnit.MILLISECONDS.toNanos(Subscribe.LEASE_MILLIS));
+    }
+
+    /** Considers the invalidations that are applied. May say yes for an unchanged key. */
+    public boolean isInvalidatedSince(int fingerprint, long stamp) {
+        return cache.changed.isChangedSince(fingerprint, stamp);
+    }
+
+    /** Like {@link LocalSlot#replace}, for an immutable key with one name. It saves the time and the memory of that name. */
+    public boolean replace(Object storedKey, int fingerprint, Object value, long stamp) {
+        cluster.requireOpen();
+        long now = connection.nanoTime();
+        var entry = entry(storedKey, value, null, new int[] {fingerprint}, stamp, now);
+        return store(entry.weighing(weigh(storedKey, value, OptionalLong::empty)), true, now);
+    }
+
+    /** Returns whether the value is stored. */
+    boolean keep(LocalKeys.Named key, WeighedValue value, long stamp, boolean replacing) {
+        long now = connection.nanoTime();
+        var entry = entry(key.key(), value.value(), key.name(), fingerprints(key, value.tags()), stamp, now);
+        if (key.isExact()) {
+            var name = key.name();
+            entry.digested(value.digest(), digest -> directPuts.matches(name, value, digest));
+        }
+        return key.isUnchanged() && store(entry.weighing(value.weight()), replacing, now);
+    }
+
+    /** Asks for the application's weight only if the cache has a limit. */
+    long weigh(Object key, Object value, Supplier<OptionalLong> ofApplication) {
+        long max = weightMax;
+        if (max == Long.MAX_VALUE) {
+            return 0;
+        }
+        long weight = ofApplication.get().orElseGet(() -> HeapSize.of(key, value, max, this::warnOfUnknownSize));
+        if (weight < 0) {
+            throw new IllegalArgumentException(
+                    "the weigher has returned " + weight + "; a weight must not be negative");
+        }
+        if (weight > max) {
+            cache.warnOnce("does not keep some values", "each weighs more than its max-size of " + max);
+        }
+        return weight;
+    }
+
+    private void warnOfUnknownSize(Class<?> type) {
+        cache.warnOnce("can exceed its max-size", "the size of a " + type.getName() + " is unknown; set a weigher");
+    }
+
+    private LocalMap.Entry entry(
+            Object key, Object value, @Nullable Key name, int[] fingerprints, long stamp, long now) {
+        long ttl = nanos(expiry.timeToLive());
+long idle = nanos(expiry.timeToIdle());
+        // A load of an outage also expires after it, because a writer may have stopped with unsent evictions.
+        long limit = servesStale && isOffline.getAsBoolean() ? staleNanosMax : Long.MAX_VALUE;
+        return new LocalMap.Entry(
+                key, value, name, fingerprints, stamp, now, Math.min(ttl, limit), idle);
+    }
+
+    private boolean store(LocalMap.Entry entry, boolean replacing, long now) {
+        boolean kept = cache.keep(entry, replacing, now);
+        if (kept) {
+            statistics.localPut();
+        }
+        if (unexpectedLimit != 0 && cache.localEntries() >= unexpectedLimit) {
+            cache.warnOnce("is full before it has reached its max-size", "max-entries has its default of " + unexpectedLimit + "; set a higher one");
+        }
+        return kept;
+    }
+
+    private static long nanos(Duration time) {
+ return TimeUnit.NANOSECONDS.convert(time);
+ }
+
+    /** Other clients may evict an ambiguous key under a name that this one cannot know. {@link LocalSearch} relies on the order. */
+    int[] fingerprints(LocalKeys.Named key, Tags tags) {
+        int name = key.name().fingerprint();
+        if (tags.isEmpty() && key.isExact() && key.twin() == null) {
+            return key.version() == 0 ? new int[] {name} : new int[] {name, versions.fingerprint()};
+        }
+        var all = IntStream.builder().add(key.isExact() ? name : LeasedValues.ANY_KEY);
+        if (!tags.isEmpty()) {
+            all.add(LeasedValues.ANY_TAG);
+            tags.forEach(tag -> all.add(tag.fingerprint()));
+        }
+        if (!key.isExact()) {
+            all.add(name).add(key.hash());
+        } else if (key.version() != 0) {
+            all.add(versions.fingerprint());
+        }
+        if (key.twin() != null) {
+            all.add(key.twin().fingerprint());
+        }
+        return all.build().distinct().toArray();
+    }
+
+    @Override
+    public void forget(Scope scope) {
+        changes.incrementAndGet();
+        if (scope instanceof Scope.One one) {
+            cache.drop(one.name().fingerprint());
+            forgetEqual(one.local());
+        } else if (scope instanceof Scope.Tagged tagged) {
+            cache.drop(new Tag(tagged.tag()).fingerprint());
+        } else {
+            cache.dropAll();
+        }
+    }
+
+    /** Only a cache that serves stale values answers before the eviction arrives. */
+    @Override
+    public void forgetUnsent(Scope scope) {
+        if (servesStale()) {
+            subscription.invalidateHere(
+                    scope instanceof Scope.Tagged tagged
+                            ? List.of(new Tag(tagged.tag()).fingerprint())
+                            : namesOf(scope));
+        }
+        forget(scope);
+    }
+
+    @Override
+    public void dropLocally(Scope scope) {
+        if (scope instanceof Scope.One one) {
+            if (subscription.isRelayed() && isLeased()) {
+                subscription.all.notifier.invalidateHere(cache, one.name().fingerprint());
+            }
+            cache.drop(one.name().fingerprint(), DropReason.ROLLBACK);
+        } else {
+            cache.dropAll(DropReason.ROLLBACK);
+        }
+    }
+
+    @Override
+    public boolean keepsEntries() {
+        return cluster.keepsEntries();
+    }
+
+    @Override
+    public boolean mayLoseEntries() {
+        return !keepsEntries();
+    }
+
+    private void forgetEqual(LocalKeys.@Nullable Named key) {
+        if (key == null || key.isExact()) {
+            cache.drop(LeasedValues.ANY_KEY);
+        } else {
+            cache.drop(key.isIdentified() ? key.hash() : LeasedValues.ANY_KEY);
+            cache.drop(versions.fingerprint());
+        }
+    }
+
+    @Override
+ public LeasedValues values() {
+ return cache;
+ }
+
+ @Override public
+    List<Integer> namesOf(Scope scope) {
+        if (!(scope instanceof Scope.One one)) {
+            return List.of();
+        }
+        var key = one.local();
+        var names = new ArrayList<>(List.of(one.name().fingerprint()));
+        if (key != null) {
+            versions.keysOf(key).forEach(version -> names.add(version.fingerprint()));
+        }
+        return names;
+    }
+
+    private <T> CompletionStage<T> evict(
+            Scope scope, OwnChange.Check check, LongFunction<T> noticed, Supplier<CompletionStage<T>> throughLog) {
+        return evict(scope, check, stamp -> {}, noticed, throughLog);
+    }
+
+    /** See {@link Subscription#evict}. */
+    <T> CompletionStage<T> evict(
+            Scope scope,
+            OwnChange.Check check,
+            LongConsumer onApplied,
+            LongFunction<T> noticed,
+            Supplier<CompletionStage<T>> throughLog) {
+        var key = scope instanceof Scope.One one ? one.local() : null;
+        if (key != null && !key.isExact() && key.isIdentified()) {
+            cache.noteOwnChange(key.name(), key.hash());
+        }
+        return subscription.evict(
+                new OwnChange(cache, namesOf(scope), check, onApplied),
+                noticed,
+                isPrivate() && scope instanceof Scope.One one ? () -> clearInstead(one, noticed) : throughLog);
+    }
+
+    /** The log would store a private key. */
+    private <T> CompletionStage<T> clearInstead(Scope.One key, LongFunction<T> evicted) {
+        return cluster.discardUnlogged(key).thenApply(cleared -> {
+            cache.warnOnce(
+                    "is private, so each eviction clears it for now",
+                    "its evictions need the log, as during an upgrade or beside shared values");
+            return evicted.apply(Put.CHANGED);
+        });
+    }
+
+    boolean isPrivate() {
+        return subscription.isPrivate;
+    }
+
+    /**
+     * Evicts the name of a row, and completes as {@link Put#evict} does.
+     *
+     * @param throughLog does that unless the cache is relayed
+     */
+    public CompletionStage<Long> evictRow(
+            Key name, long since, boolean isStrict, Supplier<CompletionStage<Long>> throughLog) {
+        cluster.requireOpen();
+        var check = new OwnChange.Check(new int[] {name.fingerprint()}, since, isStrict, NO_DIGEST);
+        return evict(new Scope.One(name), check, stamp -> stamp, throughLog);
+    }
+
+    /** Evicts for the application, and counts that. Completes with whether there was a shared entry. */
+    CompletionStage<Boolean> remove(Scope scope, Supplier<CompletionStage<Boolean>> throughLog) {
+        if (scope instanceof Scope.One one) {
+            directPuts.evicted(one.name().fingerprint());
+        } else {
+            directPuts.cleared();
+        }
+        LongFunction<Boolean> counted = stamp -> {
+            cluster.activity().add(scope instanceof Scope.One ? Count.REMOVED : Count.CLEARS, 1);
+            return false;
+        };
+        return evict(scope, OwnChange.Check.NONE, counted, throughLog);
+    }
+
+    <T> CompletionStage<T> withVersions(LocalKeys.Named key, Supplier<CompletionStage<T>> write) {
+        return withVersions(key, false, stamp -> {}, write);
+    }
+
+    /**
+     * Starts a write of the log that invalidates the key's name, in one request with its version keys.
+     *
+     * @param stamps gets the stamp of each version key
+     */
+    <T> CompletionStage<T> withVersions(
+            LocalKeys.Named key, boolean versionsFirst, Consumer<Long> stamps, Supplier<CompletionStage<T>> write) {
+        var names = versions.keysOf(key);
+        if (names.isEmpty()) {
+            return write.get();
+        }
+        return connection.together(() -> versionsFirst
+                ? send(names, stamps).thenCombine(write.get(), (sent, result) -> result)
+                : write.get().thenCombine(send(names, stamps), (result, sent) -> result));
+    }
+
+    private CompletionStage<?> send(List<Key> versionKeys, Consumer<Long> stamps) {
+        return CompletableFuture.allOf(versionKeys.stream()
+                .map(name ->
+                        subscription.invalidateVersion(name).thenAccept(stamps).toCompletableFuture())
+                .toArray(CompletableFuture<?>[]::new));
+    }
+
+    /** Lets a recovery from an outage wait for the changes that this state orders. */
+    public void deliverFrom(OwnWrites state) {
+        isOffline = state.policy()::isOffline;
+        subscription.all.deliverFrom(state, cache);
+    }
+
+    @Override
+    public @Nullable Relay relay() {
+        return subscription.isRelayed() ? subscription.all.notifier : null;
+    }
+
+    @Override
+    public CompletionStage<?> whenRouted() {
+        var routed = subscription.whenRouted().toCompletableFuture();
+        return routed.isDone() && subscription.isRelayed()
+                ? routed
+                : routed.thenCompose(known -> whenOpen().thenApply(open -> true));
+    }
+
+    @Override
+    public void skipped() {
+        cache.cursor.firstReads.end();
+        cluster.skipped();
+    }
+
+    @Override
+    public boolean servesStale() {
+        return servesStale && isLocal();
+    }
+
+    @Override
+    public long stamp() {
+        return isLocal()
+                ? subscription.afterUnsent(Math.min(cache.stamp(), subscription.all.applied()), System::nanoTime)
+                : cluster.stamp();
+    }
+
+    @Override
+    public long stampAt(long nanos) {
+        return subscription.afterUnsent(cluster.stampAt(nanos), () -> nanos);
+    }
+
+    @Override
+    public long createdStamp() {
+        return cluster.createdStamp();
+    }
+
+    @Override
+    public CompletionStage<?> whenOpen() {
+        return subscription.isLogged() ? cluster.whenOpen() : CompletableFuture.completedFuture(true);
+    }
+
+    @Override
+    public Object connection() {
+        return connection;
+    }
+
+    @Override
+    public CompletionStage<Boolean> atomically(Runnable step) {
+        return connection.atomically(step);
+    }
+
+    @Override
+    public boolean fillsInBackground() {
+        return false;
+    }
+
+    @Override
+    public long nanoTime() {
+        return cluster.nanoTime();
+    }
+
+    @Override
+    public Runnable after(long nanos, Runnable task) {
+        return cluster.after(nanos, task);
+    }
+
+    @Override
+    public void count(boolean hit, long sinceNanos) {
+        cluster.count(hit, sinceNanos);
+    }
+
+    @Override
+    public void notStored(Throwable failure) {
+        cluster.notStored(failure);
+    }
+
+    @Override
+    public void notRead(Throwable failure) {
+        cluster.notRead(failure);
+    }
+
+    @Override
+    public CompletionStage<Boolean> clear() {
+        cluster.requireOpen();
+        return remove(Scope.ALL, cluster::clear);
+    }
+
+    @Override
+    public CompletionStage<?> discard(Scope scope) {
+        if (scope instanceof Scope.Tagged) {
+            return cluster.discard(scope);
+        }
+        cluster.requireOpen();
+        var key = scope instanceof Scope.One one ? one.local() : null;
+        Supplier<CompletionStage<Boolean>> write = () -> cluster.discard(scope).thenApply(done -> true);
+        return evict(scope, OwnChange.Check.NONE, stamp -> true, key == null ? write : () -> withVersions(key, write));
+    }
+}

@@ -1,0 +1,27 @@
+package io.concord.cache.local;
+
+import io.concord.cache.objects.ValueDigest;
+import io.concord.core.model.Key;
+import io.concord.core.model.Tags;
+import io.concord.core.operation.Invalidated.Slot;
+import io.concord.jcache.api.DerivedValue;
+
+/**
+ * A value on its way into a local cache.
+ *
+ * @param weight counts against {@code max-size}
+ * @param digest see {@link Slot#digest}
+ */
+record WeighedValue(Object value, Tags tags, long weight, long digest) {
+    /** Computes the digest of the value as it is now, with its key and its tags. */
+    long digestFor(Key name) {
+        var salt = new StringBuilder(name.text());
+        tags.forEach(tag -> salt.append(' ').append(tag.fingerprint()));
+        var whole = ValueDigest.ofAll(DerivedValue.plain(value));
+        return whole.obstacle().isPresent() ? Slot.NO_DIGEST : whole.with(salt.toString());
+    }
+
+    WeighedValue withDigest(long own) {
+        return new WeighedValue(value, tags, weight, own);
+    }
+}

@@ -1,0 +1,129 @@
+package io.concord.cache.local.sending;
+
+import io.concord.cache.local.subscription.SubscriberState;
+import io.concord.cache.local.values.LeasedValues;
+import io.concord.cache.store.Relay;
+import io.concord.core.operation.Notice;
+import io.concord.transport.runtime.Timer;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** An open announcement of this instance. Thread-safe. */
+public final class Announced implements Relay.Announcement {
+    private static final long OPEN_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(Notice.OPEN_MILLIS_MAX);
+
+    /** A writer ends a forgotten announcement before the leader would apply its evictions on crash. */
+    private static final long OWN_EXPIRY_NANOS = OPEN_NANOS_MAX * 5 / 6;
+
+    /** No instance stores these. */
+    final NoticeKeys keys;
+
+    /** Lets this instance store them again. */
+    final Runnable unblock;
+
+    /** The caches of the keys and of the evictions on crash. */
+    final Set<LeasedValues> caches;
+
+    /** The subscriber's state in which this announcement replaces the notice after the commit; null if it never does. */
+    volatile @Nullable SubscriberState replacesNoticeIn;
+
+    private final Notice notice;
+    private final boolean awaits;
+    private final Outbox outbox;
+    private volatile Runnable cancelExpiry = () -> {};
+
+    // Guarded by this.
+    /** Completes as {@link PendingNotice#confirmed} does, for the last notice. */
+    private CompletableFuture<Long> last = CompletableFuture.completedFuture(Outbox.REFUSED);
+
+    private CompletableFuture<Long> arrived = last;
+    private long sentNanos;
+    private boolean hasEnded;
+
+    /** @param awaits whether the leader answers only after the other instances have confirmed the announcement */
+    Announced(long number, NoticeKeys keys, NoticeKeys onCrash, boolean awaits, Outbox outbox) {
+        this.awaits = awaits;
+        this.keys = keys;
+        this.unblock = keys.block();
+        this.caches = new LinkedHashSet<>(keys.caches());
+        caches.addAll(onCrash.caches());
+        this.notice = new Notice(number, keys.parts(), onCrash.parts());
+        this.outbox = outbox;
+    }
+
+    void expireBy(Timer timer, Runnable end) {
+        cancelExpiry = timer.after(OWN_EXPIRY_NANOS, end);
+    }
+
+    /** Sends the announcement, unless it has ended or is under way. */
+    CompletableFuture<Long> begin(long nowNanos) {
+        var pending = new PendingNotice(notice, caches, awaits);
+        synchronized (this) {
+            if (hasEnded || !last.isDone()) {
+                return last;
+            }
+            last = pending.confirmed;
+            arrived = pending.arrived();
+            sentNanos = nowNanos;
+        }
+        outbox.admit(pending);
+        outbox.send(pending);
+        return pending.confirmed;
+    }
+
+    /** Completes when the leader of a term, or a later one, has the announcement. */
+    CompletableFuture<Long> repeat(long term, long nowNanos) {
+        return whenAnswered()
+                .thenCompose(known -> known >= term ? CompletableFuture.completedFuture(known) : begin(nowNanos));
+    }
+
+    /** Returns the term of the leader that has the announcement; 0 for none. */
+    synchronized long term() {
+        return last.isCompletedExceptionally() ? 0 : last.getNow(0L);
+    }
+
+    /** Returns whether the leader of this term has the announcement, and has not let it expire. */
+    synchronized boolean isOpenIn(long term, long nowNanos) {
+        return term != 0 && term == term() && nowNanos - sentNanos < OWN_EXPIRY_NANOS;
+    }
+
+    /** Completes with the {@link #term}. */
+    private synchronized CompletableFuture<Long> whenAnswered() {
+        return last.exceptionally(failure -> Outbox.REFUSED);
+    }
+
+    @Override
+    public synchronized CompletionStage<?> arrived() {
+        return arrived;
+    }
+
+    /**
+     * Completes when the end is ready. It must not overtake the announcement.
+     *
+     * @param carrier the notice that takes the end to the leader; null if there is none
+     */
+    CompletableFuture<?> end(@Nullable PendingNotice carrier) {
+        cancelExpiry.run();
+        long expiry;
+        synchronized (this) {
+            hasEnded = true;
+            expiry = sentNanos + 2 * OPEN_NANOS_MAX;
+        }
+        var carried = CompletableFuture.completedFuture(Outbox.REFUSED);
+        if (carrier != null) {
+            carrier.ends.add(notice.announcement());
+            carried = carrier.confirmed.exceptionally(failure -> Outbox.REFUSED);
+        }
+        var answered = whenAnswered();
+        carried.thenAcceptBoth(answered, (term, announced) -> {
+            if (term == Outbox.REFUSED) {
+                outbox.end(notice.announcement(), expiry);
+            }
+        });
+        return answered;
+    }
+}

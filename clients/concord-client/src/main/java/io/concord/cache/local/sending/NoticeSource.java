@@ -1,0 +1,12 @@
+package io.concord.cache.local.sending;
+
+import io.concord.cache.local.values.LeasedValues;
+import io.concord.cache.store.Scope;
+import java.util.List;
+/** A cache whose planned evictions the {@link Notifier} can announce. */
+public interface NoticeSource {
+    LeasedValues values();
+
+    /** Returns the fingerprints that an eviction invalidates in all instances; none for all keys. */
+    List<Integer> namesOf(Scope scope);
+}

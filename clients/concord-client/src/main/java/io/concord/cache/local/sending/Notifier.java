@@ -1,0 +1,225 @@
+package io.concord.cache.local.sending;
+
+import io.concord.cache.store.Relay.PlannedEviction;
+import io.concord.cache.store.Relay.Announcement;
+import io.concord.cache.local.subscription.Subscriber;
+import io.concord.cache.local.values.LeasedValues;
+import io.concord.cache.local.values.CacheCursor.Mode;
+import io.concord.cache.store.Relay;
+import io.concord.core.operation.Notice;
+import io.concord.jcache.api.DropReason;
+import io.concord.transport.runtime.Timer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/** Makes the notices and announcements of one manager, and applies them in this instance. Thread-safe. */
+public final class Notifier implements Relay {
+    private static final CompletableFuture<Boolean> DONE = CompletableFuture.completedFuture(true);
+
+    private final Subscriber subscriber;
+    private final Outbox outbox;
+    private final Timer timer;
+    private final SharedAnnouncement shared;
+    private final CommitPace blockedCommits = new CommitPace();
+    private final AtomicLong numbers = new AtomicLong();
+    private final Set<Announced> open = ConcurrentHashMap.newKeySet();
+
+    // Justification: each manager has its own, and removes the value after each use.
+    @SuppressWarnings("ThreadLocalUsage")
+    private final ThreadLocal<@Nullable List<OwnChange>> collecting = new ThreadLocal<>();
+
+    public Notifier(Subscriber subscriber, Outbox outbox, Timer timer) {
+        this.subscriber = subscriber;
+        this.outbox = outbox;
+        this.timer = timer;
+        this.shared = new SharedAnnouncement(subscriber, timer, this);
+    }
+
+    /** Returns whether a step of {@link #atomically} runs on this thread. */
+    public boolean isCollecting() {
+        return collecting.get() != null;
+    }
+
+    public void evict(OwnChange change) {
+        var step = collecting.get();
+        if (step == null) {
+            send(List.of(change), List.of());
+        } else {
+            step.add(change);
+        }
+    }
+
+    @Override
+    public CompletionStage<Boolean> atomically(Runnable step, List<Announcement> ended) {
+        var before = collecting.get();
+        var changes = new ArrayList<OwnChange>();
+        collecting.set(changes);
+        try {
+            step.run();
+        } finally {
+            collecting.set(before);
+        }
+        return send(changes, ended);
+    }
+
+    /** Invalidates a key in this instance alone, so that its loads under way are refused, too. */
+    public void invalidateHere(LeasedValues cache, int name) {
+        subscriber.step(now -> {
+            cache.cursor.ownTick = subscriber.reader.tick();
+            cache.invalidate(name, cache.cursor.ownTick, DropReason.ROLLBACK);
+            subscriber.state().advance(cache);
+        });
+    }
+
+    public void end(Announced announced) {
+        send(List.of(), List.of(announced));
+    }
+
+    private CompletionStage<Boolean> send(List<OwnChange> changes, List<Announcement> announcements) {
+        var keys = new NoticeKeys();
+        changes.forEach(change -> keys.add(change.cache, change.names, change.check.digest()));
+        var ended = new ArrayList<Announced>();
+        for (var one : announcements) {
+            if (one instanceof Announced announced && open.remove(announced)) {
+                ended.add(announced);
+                keys.addAll(announced.keys);
+            }
+        }
+        applyHere(changes, keys, ended);
+        changes.forEach(OwnChange::applied);
+
+        CompletionStage<Boolean> sent;
+        if (!changes.isEmpty() && needsNotice(changes, keys, ended)) {
+            sent = notice(changes, keys, ended);
+        } else {
+            ended.forEach(one -> one.end(null));
+            sent = changes.isEmpty()
+                    ? DONE
+                    : CompletableFuture.completedFuture(
+                            complete(changes, ended.get(0).term(), null));
+        }
+        for (var one : announcements) {
+            if (one instanceof SharedAnnouncement.Commit commit) {
+                sent.thenRun(commit::release);
+            }
+        }
+        return sent;
+    }
+
+    /** A put is checked without this writer's own announcements, and before any change of its notice is recorded. */
+    private void applyHere(List<OwnChange> changes, NoticeKeys keys, List<Announced> ended) {
+        if (keys.caches().isEmpty()) {
+            return;
+        }
+        subscriber.step(now -> {
+            ended.forEach(one -> one.unblock.run());
+            long tick = subscriber.reader.tick();
+            changes.forEach(change -> change.takeStamp(tick));
+            keys.invalidate(tick);
+            keys.caches().forEach(subscriber.state()::advance);
+        });
+    }
+
+    /**
+     * No instance stores blocked keys before their end. A new leader forgets them, but allows no store until this lease is over. So the
+     * end of a block need not be awaited, and can travel with the next one.
+     */
+    private boolean needsNotice(List<OwnChange> changes, NoticeKeys keys, List<Announced> ended) {
+        if (ended.size() != 1 || !subscriber.state().equals(ended.get(0).replacesNoticeIn)) {
+            return true;
+        }
+        var block = ended.get(0);
+        return !block.isOpenIn(subscriber.leasedTerm(keys.caches()), subscriber.connection.nanoTime())
+                || !block.keys.containsAll(keys)
+                || changes.stream().anyMatch(change -> change.check.isStrict());
+    }
+
+    /** The ends travel with the notice, so that the next load of any instance is stored. */
+    private CompletionStage<Boolean> notice(List<OwnChange> changes, NoticeKeys keys, List<Announced> ended) {
+        var pending = new PendingNotice(new Notice(Notice.PLAIN, keys.parts(), List.of()), keys.caches(), true);
+        outbox.admit(pending);
+        CompletableFuture<?> endsAreReady = DONE;
+        for (var one : ended) {
+            endsAreReady = CompletableFuture.allOf(endsAreReady, one.end(pending));
+        }
+        endsAreReady.thenRun(() -> outbox.send(pending));
+        return pending.confirmed.handle((term, failure) -> complete(changes, term, failure));
+    }
+
+    /** A cache that is relayed after the commit is cleared before any instance shares it. */
+    private static boolean complete(List<OwnChange> changes, @Nullable Long term, @Nullable Throwable failure) {
+        boolean isWhole = true;
+        for (var change : changes) {
+            boolean wasRelayed = term != null && term != Outbox.REFUSED && change.cache.cursor.mode == Mode.RELAYED;
+            if (failure == null) {
+                change.wasRelayed.complete(wasRelayed);
+                isWhole &= wasRelayed;
+            } else {
+                change.wasRelayed.completeExceptionally(failure);
+            }
+        }
+        return isWhole;
+    }
+
+    @Override
+    public Announcement announce(List<PlannedEviction> changes) {
+        var caches = new ArrayList<LeasedValues>(changes.size());
+        changes.forEach(change -> caches.add(((NoticeSource) change.store()).values()));
+        var commit = shared.useIfBusy(caches);
+        return commit != null ? commit : begin(changes, false);
+    }
+
+    /** See {@link Notice#isShared}. */
+    public Announced beginShared(NoticeKeys onCrash) {
+        return begin(-numbers.incrementAndGet(), new NoticeKeys(), onCrash, false);
+    }
+
+    @Override
+    public Announcement block(List<PlannedEviction> changes) {
+        return begin(changes, true);
+    }
+
+    @Override
+    public Announcement blockForCommit(List<PlannedEviction> changes) {
+        var state = subscriber.state();
+        var block = begin(changes, true);
+        block.replacesNoticeIn = blockedCommits.noteCommit(subscriber.connection.nanoTime()) ? state : null;
+        return block;
+    }
+
+    private Announced begin(List<PlannedEviction> changes, boolean awaits) {
+        var keys = new NoticeKeys();
+        var onCrash = new NoticeKeys();
+        for (var change : changes) {
+            var entries = (NoticeSource) change.store();
+            (change.isCertain() ? keys : onCrash).add(entries.values(), entries.namesOf(change.scope()));
+        }
+        return begin(numbers.incrementAndGet(), keys, onCrash, awaits);
+    }
+
+    private Announced begin(long number, NoticeKeys keys, NoticeKeys onCrash, boolean awaits) {
+        var announced = new Announced(number, keys, onCrash, awaits, outbox);
+        open.add(announced);
+        announced.expireBy(timer, () -> end(announced));
+        announced.begin(subscriber.connection.nanoTime());
+        return announced;
+    }
+
+    /** Gives the present leader the open announcements that it lacks. */
+    public CompletionStage<?> repeatAnnouncements() {
+        long now = subscriber.connection.nanoTime();
+        return CompletableFuture.allOf(
+                open.stream().map(one -> one.repeat(subscriber.term(), now)).toArray(CompletableFuture<?>[]::new));
+    }
+
+    /** Ends the shared announcement, unless a transaction still needs it. */
+    public void close() {
+        shared.retire();
+    }
+}

@@ -1,0 +1,292 @@
+package io.concord.cache.local.subscription;
+
+import io.concord.cache.local.values.LeasedValues;
+import io.concord.cache.local.values.CacheCursor;
+import io.concord.cache.local.values.SubscriberLease;
+import io.concord.cache.local.values.SubscriberSafeguard;
+import io.concord.cache.local.subscription.SubscriberState.Sent;
+import io.concord.cache.near.Alarm;
+import io.concord.core.model.Namespace;
+import io.concord.core.operation.Outcome;
+import io.concord.core.operation.Subscribe;
+import io.concord.core.protocol.batch.BatchOperation;
+import io.concord.core.protocol.batch.BatchOutcome;
+import io.concord.transport.StoreConnection;
+import io.concord.transport.runtime.Timer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongConsumer;
+import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Receives the invalidations for the local caches of one connection. Gives a {@link SubscriberState} the time and the cluster's
+ * answers, and sends its requests. Its lock guards that state and the {@link PollReader}. Thread-safe.
+ */
+public final class Subscriber {
+    /** The interval of renewals plus the timeout of one renewal. */
+    private static final long SERVED_NANOS = TimeUnit.MILLISECONDS.toNanos(1_200);
+
+    public final StoreConnection connection;
+    public final PollReader reader;
+    private final Set<SubscriberSafeguard> safeguards;
+    private final Alarm alarm;
+    private final Listener listener;
+    private CompletableFuture<?> left = CompletableFuture.completedFuture(true);
+
+    /** Each cluster and protocol has its own, so that a late answer of another one is recognized. */
+    private volatile SubscriberState state;
+
+    // Copies for threads without the lock.
+    private volatile @Nullable SubscriberLease lease;
+    private volatile long term;
+    private volatile long recovery;
+    /** When the last renewal that the leader has answered was sent. */
+    private volatile long renewedNanos;
+
+    /** Its methods run without the lock. */
+    public interface Listener {
+        /** Reports that the stamp, the term or the recovery may have changed. */
+        void stepped();
+
+        /** Reports that a renewal got no answer, so that the next requests go to another member. */
+        void stalled();
+
+        /** Reports caches that this client has changed, although the present leader may not know it. */
+        void hasChanged(List<LeasedValues> caches);
+
+        /** Reports that the cluster has an unsubscription. Completes when the client may stop. */
+        CompletionStage<?> left();
+    }
+
+    public Subscriber(StoreConnection connection, Timer timer, Set<SubscriberSafeguard> safeguards, Listener listener) {
+        this.connection = connection;
+        this.safeguards = safeguards;
+        this.listener = listener;
+        this.renewedNanos = connection.nanoTime() - TimeUnit.DAYS.toNanos(1);
+        this.reader = new PollReader(connection, safeguards);
+        this.alarm = new Alarm(timer, () -> step(now -> {}));
+        this.state = newState(true);
+    }
+
+    private SubscriberState newState(boolean hasNotices) {
+        return new SubscriberState(connection.newClientName(), hasNotices, reader, safeguards, connection.nanoTime());
+    }
+
+    public SubscriberState state() {
+        return state;
+    }
+
+    /** Drops all values, and begins anew. Does nothing if another state has replaced the given one. */
+    public void restart(SubscriberState given, boolean hasNotices, boolean isSameCluster) {
+        step(now -> {
+            if (given == state) {
+                given.leave();
+                state = newState(hasNotices);
+                if (isSameCluster) {
+                    state.takeUnsubscriptions(given);
+                }
+                reader.reset();
+            }
+        });
+    }
+
+    /** Returns the stamp that all subscribed caches have applied; {@link Long#MAX_VALUE} if there are none. */
+    public long applied() {
+        var shared = lease;
+        return shared == null ? Long.MAX_VALUE : shared.stamp;
+    }
+
+    public boolean isLeased() {
+        var shared = lease;
+        return shared != null && shared.isValid(connection.nanoTime());
+    }
+
+    public long term() {
+        return term;
+    }
+
+    public long recovery() {
+        return recovery;
+    }
+
+    /** Returns the time since the last renewal that the leader has answered, with or without a lease. */
+    public long unservedNanos() {
+        return connection.nanoTime() - renewedNanos;
+    }
+
+    public boolean isServed() {
+        return unservedNanos() < SERVED_NANOS;
+    }
+
+    /** Returns a cache that has had no answer yet. */
+    public synchronized Optional<LeasedValues> anyUnknown() {
+        return state.unjoined.stream()
+                .filter(cache -> cache.cursor.mode == CacheCursor.Mode.UNKNOWN && !cache.cursor.isUnused)
+                .findAny();
+    }
+
+    public synchronized LeasedValues open(Namespace namespace, long entriesMax) {
+        var cache = reader.open(namespace, entriesMax);
+        state.unjoined.add(cache);
+        return cache;
+    }
+
+    /** A subscriber cannot give up one namespace. So it leaves, and the other caches join again. */
+    public void close(LeasedValues cache) {
+        step(now -> {
+            reader.close(cache);
+            state.unjoined.remove(cache);
+            if (state.hasJoined(cache)) {
+                state.leave();
+            }
+        });
+        cache.close();
+    }
+
+    /** Returns the term of the leader that has leased all these caches now; 0 if there is none, or if a later one is known. */
+    public synchronized long leasedTerm(Collection<LeasedValues> caches) {
+        long now = connection.nanoTime();
+        var shared = lease;
+        for (var cache : caches) {
+            if (!cache.isLeased(now)) {
+                return 0;
+            }
+        }
+        return shared != null && shared.term == reader.term() ? shared.term : 0;
+    }
+
+    /**
+     * Lets the first call of a cache go on without a request, because it is a miss anyway. The cache later catches up from the stamp
+     * that it has now.
+     *
+     * @param isNewKey admits a later call, too; see {@code FirstReads}
+     */
+    public synchronized boolean admitsFirstCall(LeasedValues cache, boolean isNewKey) {
+        var shared = lease;
+        boolean admits = (cache.cursor.mode == CacheCursor.Mode.UNKNOWN
+                        ? isNewKey
+                        : cache.cursor.isUnused && cache.localEntries() == 0)
+                && state.hasNotices
+                && shared != null
+                && shared.isValid(connection.nanoTime());
+        cache.cursor.isUnused = false;
+        if (shared != null && admits) {
+            cache.cursor.stamp = shared.stamp;
+        }
+        return admits;
+    }
+
+    /** Sends a request with the connection's retries. Completes with {@link Proof#NONE} if the answer lacks invalidations. */
+    CompletionStage<Proof> read(SubscriberState asking, Sent sent) {
+        return connection.read(asking.encoded(sent)).thenApply(reply -> {
+            var proof = reply.outcome() instanceof BatchOutcome.PollResponse response
+                    ? new Proof(response.position().term(), response.recovery() == 0)
+                    : new Proof(0, true);
+            return answered(asking, sent, reply.outcome()) ? proof : Proof.NONE;
+        });
+    }
+
+    /** See {@link SubscriberState#answered}. */
+    public boolean answered(SubscriberState asking, Sent sent, @Nullable Outcome outcome) {
+        if (outcome instanceof BatchOutcome.PollResponse response && becomesOutdated(asking, sent, response)) {
+            connection.forgetCluster();
+        }
+        return compute(now -> {
+            if (sent.listen().renews()
+                    && outcome instanceof BatchOutcome.PollResponse
+                    && sent.atNanos() - renewedNanos > 0) {
+                renewedNanos = sent.atNanos();
+            }
+            return asking == state && asking.answered(sent, outcome, now);
+        });
+    }
+
+    private synchronized boolean becomesOutdated(SubscriberState asking, Sent sent, BatchOutcome.PollResponse answer) {
+        return asking == state && asking.becomesOutdated(sent, answer.position());
+    }
+
+    /** Completes when the cluster has the unsubscriptions so far. */
+    public synchronized CompletionStage<?> unsubscriptions() {
+        return left;
+    }
+
+    /** Runs an event under the lock, and then sends the requests that are due. */
+    public void step(LongConsumer event) {
+        compute(now -> {
+            event.accept(now);
+            return true;
+        });
+    }
+
+    private <T> T compute(LongFunction<T> event) {
+        var sends = new ArrayList<Runnable>();
+        T result;
+        synchronized (this) {
+            long now = connection.nanoTime();
+            result = event.apply(now);
+            var asking = state;
+            for (var sent : Arrays.asList(asking.nextRenewal(now), asking.nextWait(now))) {
+                if (sent != null) {
+                    sends.add(() -> send(asking, sent));
+                }
+            }
+            for (var unsubscription = asking.nextUnsubscription();
+                    unsubscription != null;
+                    unsubscription = asking.nextUnsubscription()) {
+                sends.add(leaving(unsubscription));
+            }
+            var unreported = asking.takeUnreported(now);
+            if (!unreported.isEmpty()) {
+                sends.add(() -> listener.hasChanged(unreported));
+            }
+            alarm.set(asking.waitNanos(now), now);
+            lease = asking.lease();
+            term = reader.term();
+            recovery = reader.recovery();
+        }
+        // A transaction that begins after a confirmation must find the new stamp.
+        listener.stepped();
+        sends.forEach(Runnable::run);
+        return result;
+    }
+
+    private CompletionStage<?> send(SubscriberState asking, Sent sent) {
+        var request = asking.encoded(sent);
+        var answer = request instanceof BatchOperation.Changes changes
+                ? connection.changes(changes)
+                : connection.toLeader(sent.listen());
+        return answer.whenComplete((outcome, failure) -> {
+            answered(asking, sent, outcome);
+            if (failure != null && sent.listen().renews()) {
+                listener.stalled();
+            }
+        });
+    }
+
+    /** Asks the leader for a recovery, and reports the last delivery. Like a renewal, it leaves a silent member sooner than other requests do. */
+    public CompletionStage<?> askForRecovery() {
+        var asking = state;
+        Sent sent;
+        synchronized (this) {
+            sent = asking.of(List.of(), true, connection.nanoTime());
+        }
+        return send(asking, sent);
+    }
+
+    private Runnable leaving(Subscribe unsubscription) {
+        var done = new CompletableFuture<Boolean>();
+        left = CompletableFuture.allOf(left, done);
+        return () -> connection
+                .write(unsubscription)
+                .thenCompose(reply -> listener.left())
+                .whenComplete((reply, failure) -> done.complete(true));
+    }
+}

@@ -1,0 +1,455 @@
+package io.concord.cache.local.subscription;
+
+import io.concord.cache.local.values.LeasedValues;
+import io.concord.cache.local.values.CacheCursor;
+import io.concord.cache.local.values.SubscriberLease;
+import io.concord.cache.local.values.SubscriberSafeguard;
+import io.concord.cache.near.SlowClientBackoff;
+import io.concord.core.model.Namespace;
+import io.concord.core.operation.DataOutcome;
+import io.concord.core.operation.Invalidated;
+import io.concord.core.operation.Outcome;
+import io.concord.core.operation.PolledCache;
+import io.concord.core.operation.Position;
+import io.concord.core.operation.Subscribe;
+import io.concord.core.protocol.batch.BatchOperation;
+import io.concord.core.protocol.batch.BatchOperation.Listen;
+import io.concord.core.protocol.batch.BatchOutcome.Changed;
+import io.concord.core.protocol.batch.BatchOutcome.PollResponse;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides when a client renews, confirms and leaves, and grants the lease of its caches. It has no thread and no clock. After it
+ * has left, only a call of the application lets it join again. Not thread-safe.
+ *
+ * <p>A cache first <i>joins</i> in the log, so that writers wait for it. Then it catches up, and shares the lease.
+ */
+public final class SubscriberState {
+    static final long NEVER = Long.MAX_VALUE;
+
+    /** One percent shorter than the cluster counts it, because clocks drift. */
+    private static final long LEASE_NANOS = TimeUnit.MILLISECONDS.toNanos(Subscribe.LEASE_MILLIS) * 99 / 100;
+
+    private static final long RENEWAL_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    /** A longer time between the renewals by two leaders is an outage. */
+    private static final long ELECTION_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
+
+    /** About a minute. */
+    private static final int IDLE_RENEWALS_MAX = 120;
+
+    /** False below format level 5. */
+    public final boolean hasNotices;
+
+    /** The last recovery for which this client has delivered its evictions. */
+    public long delivered;
+
+    /** The open caches that have not joined. */
+    final Set<LeasedValues> unjoined;
+
+    private String client;
+    private final PollReader reader;
+    private final Set<SubscriberSafeguard> safeguards;
+    private final SlowClientBackoff backoff;
+    private final Set<LeasedValues> joined = new LinkedHashSet<>();
+    private final Set<LeasedValues> behind = new LinkedHashSet<>();
+    private final Queue<Subscribe> unsubscriptions = new ArrayDeque<>();
+    private long id = Subscribe.JOIN;
+    private @Nullable SubscriberLease lease;
+    private @Nullable Sent renewal;
+    private @Nullable Sent waiting;
+    private long renewAtNanos;
+    private long waitAtNanos;
+    private long pauseEndNanos;
+    private int idleRenewals;
+    private long servedTerm;
+    private long servedNanos;
+    private boolean isOutdated;
+
+    /** The caches that this client has changed. */
+    private final Set<LeasedValues> changed = new LinkedHashSet<>();
+
+    /** The term whose leader knows {@link #changed} for this subscription; 0 for none. */
+    private long reportedTerm;
+
+    /** Counts the answers with invalidations, and those of them whose confirmation has reached the cluster in time. */
+    private long appliedChanges;
+
+    private long confirmedChanges;
+
+    /**
+     * A request under way.
+     *
+     * @param lease that of the subscriber; null if the request is only for the named caches
+     * @param caches those that the request names
+     * @param known the newest position of any earlier answer
+     */
+    public record Sent(
+            Listen listen,
+            @Nullable SubscriberLease lease,
+            List<LeasedValues> caches,
+            long atNanos,
+            long appliedChanges,
+            Position known) {}
+
+    SubscriberState(
+            String client, boolean hasNotices, PollReader reader, Set<SubscriberSafeguard> safeguards, long nowNanos) {
+        this.client = client;
+        this.hasNotices = hasNotices;
+        this.reader = reader;
+        this.unjoined = new LinkedHashSet<>(reader.caches());
+        this.safeguards = safeguards;
+        this.backoff = new SlowClientBackoff(nowNanos);
+        this.pauseEndNanos = nowNanos;
+    }
+
+    @Nullable SubscriberLease lease() {
+        return lease;
+    }
+
+    boolean isLeased(long nowNanos) {
+        return lease != null && lease.isValid(nowNanos);
+    }
+
+    boolean hasJoined(LeasedValues cache) {
+        return joined.contains(cache);
+    }
+
+    /** Returns the caches that have joined, but have not caught up. */
+    Collection<LeasedValues> behind() {
+        return behind;
+    }
+
+    /** Returns whether the client stays out for now, because it has delayed writers repeatedly. */
+    boolean isPaused(long nowNanos) {
+        return nowNanos - pauseEndNanos < 0;
+    }
+
+    int cachesMax() {
+        return hasNotices ? Subscribe.RELAYED_NAMESPACES_MAX : Subscribe.NAMESPACES_MAX;
+    }
+
+    /** Returns how many more caches the cluster accepts. */
+    int room() {
+        return cachesMax() - joined.size();
+    }
+
+    /** Returns the request that adds caches. Only one may be under way. */
+    Subscribe subscription(List<LeasedValues> added) {
+        return new Subscribe(id, client, namespaces(added), hasNotices);
+    }
+
+    void subscribed(Subscribe request, List<LeasedValues> added, long subscriber, long nowNanos) {
+        if (request.subscriber() != id || subscriber == DataOutcome.Subscribed.NONE) {
+            return;
+        }
+        id = subscriber;
+        joined.addAll(added);
+        added.forEach(unjoined::remove);
+        behind.addAll(added);
+        idleRenewals = 0;
+        if (!hasNotices) {
+            // The requests under way do not name the new caches.
+            restart(nowNanos, 0);
+        }
+    }
+
+    private void restart(long nowNanos, long renewalNanos) {
+        renewal = null;
+        waiting = null;
+        renewAtNanos = nowNanos + renewalNanos;
+        waitAtNanos = nowNanos;
+    }
+
+    /** Ends the lease first: once the cluster has the unsubscription, no writer waits for this client. The values stay. */
+    public void leave() {
+        for (var cache : joined) {
+            cache.cursor.position = PollReader.positionOf(cache);
+            cache.cursor.stamp = cache.stamp();
+            cache.lease = null;
+            if (reader.isOpen(cache)) {
+                unjoined.add(cache);
+            }
+        }
+        if (id != Subscribe.JOIN) {
+            unsubscriptions.add(new Subscribe(id, client, List.of(), hasNotices));
+        }
+        id = Subscribe.JOIN;
+        reportedTerm = 0;
+        changed.removeIf(cache -> !reader.isOpen(cache));
+        joined.clear();
+        behind.clear();
+        lease = null;
+        renewal = null;
+        waiting = null;
+    }
+
+    public void rename(String name) {
+        leave();
+        client = name;
+    }
+
+    @Nullable Subscribe nextUnsubscription() {
+        return unsubscriptions.poll();
+    }
+
+    void takeUnsubscriptions(SubscriberState earlier) {
+        unsubscriptions.addAll(earlier.unsubscriptions);
+    }
+
+    @Nullable Sent nextRenewal(long nowNanos) {
+        if (lease == null || renewal != null || nowNanos - renewAtNanos < 0) {
+            return null;
+        }
+        idleRenewals++;
+        for (var cache : joined) {
+            if (cache.tick(nowNanos)) {
+                idleRenewals = 0;
+            }
+        }
+        if (idleRenewals > IDLE_RENEWALS_MAX) {
+            leave();
+            return null;
+        }
+        renewal = ofAll(lease, true, nowNanos);
+        return renewal;
+    }
+
+    /** Returns the request that confirms the applied invalidations, and waits for more. */
+    @Nullable Sent nextWait(long nowNanos) {
+        if (lease == null || waiting != null || nowNanos - waitAtNanos < 0) {
+            return null;
+        }
+        waiting = ofAll(lease, false, nowNanos);
+        return waiting;
+    }
+
+    /** Returns the request for all subscribed caches. */
+    Sent ofAll(SubscriberLease shared, boolean renews, long nowNanos) {
+        var named = hasNotices ? List.<LeasedValues>of() : List.copyOf(joined);
+        var listen = new Listen(id, client, shared.position, namespaces(named), renews, delivered);
+        return new Sent(listen, shared, named, nowNanos, appliedChanges, reader.newest());
+    }
+
+    /** Returns the request for some caches, which confirms nothing. */
+    Sent of(List<LeasedValues> caches, boolean renews, long nowNanos) {
+        var seen = caches.stream()
+                .map(PollReader::positionOf)
+                .reduce(Position::min)
+                .orElse(new Position(Long.MAX_VALUE, 0, 0));
+        var listen = new Listen(Subscribe.JOIN, client, seen, namespaces(caches), renews, delivered);
+        return new Sent(listen, null, caches, nowNanos, appliedChanges, reader.newest());
+    }
+
+    /** Returns the request that tells a writer the invalidations of the caches that it changes. */
+    public Sent ofWriter(Collection<LeasedValues> caches, long nowNanos) {
+        changed.addAll(caches);
+        boolean areSubscribed = true;
+        for (var cache : caches) {
+            areSubscribed &= cache.lease != null;
+        }
+        return lease != null && areSubscribed
+                ? ofAll(lease, false, nowNanos)
+                : of(caches.stream().limit(Subscribe.NAMESPACES_MAX).toList(), false, nowNanos);
+    }
+
+    /** Returns the changed caches once for each leader and subscription, because the leader remembers them no longer than that. */
+    List<LeasedValues> takeUnreported(long nowNanos) {
+        if (lease == null || lease.term == reportedTerm || !lease.isValid(nowNanos)) {
+            return List.of();
+        }
+        reportedTerm = lease.term;
+        return changed.stream()
+                .filter(cache -> cache.lease != null)
+                .limit(Subscribe.NAMESPACES_MAX)
+                .toList();
+    }
+
+    private static List<Namespace> namespaces(List<LeasedValues> caches) {
+        return caches.isEmpty()
+                ? List.of()
+                : caches.stream().map(LeasedValues::namespace).toList();
+    }
+
+    /** Returns a request in the form that the cluster knows. */
+    BatchOperation.Read encoded(Sent sent) {
+        var listen = sent.listen();
+        return hasNotices
+                ? listen
+                : new BatchOperation.Changes(
+                        listen.subscriber(), client, listen.seen().stamp(), listen.namespaces(), listen.renews());
+    }
+
+    private static @Nullable PollResponse decoded(Sent sent, @Nullable Outcome outcome) {
+        if (!(outcome instanceof Changed answer)) {
+            return outcome instanceof PollResponse relayed ? relayed : null;
+        }
+        var caches = new ArrayList<PolledCache>();
+        for (int i = 0; i < sent.caches().size(); i++) {
+            var namespace = sent.caches().get(i).namespace();
+            caches.add(new PolledCache(
+                    namespace, false, answer.caches().get(i), Invalidated.NOTHING, Invalidated.NOTHING));
+        }
+        return new PollResponse(
+                answer.revision(), new Position(answer.stamp(), 0, 0), answer.active(), 0, caches, answer.tags());
+    }
+
+    /**
+     * Returns true for the first answer which shows that the cluster has lost a part of its history. This state then takes no more answers.
+     * A majority confirms each renewal, so its answer is otherwise never behind an earlier one.
+     */
+    boolean becomesOutdated(Sent sent, Position at) {
+        if (isOutdated) {
+            return false;
+        }
+        isOutdated = at.repeatsTermOf(reader.newest()) || (sent.listen().renews() && at.isBehind(sent.known()));
+        return isOutdated;
+    }
+
+    /**
+     * A new leader does not know for how long the cluster was away, so the client notices that outage. It also joins again, because a server
+     * that has returned from a copy may lack some of its caches.
+     */
+    private void served(Sent sent, long term, long nowNanos) {
+        boolean isNewTerm = term != servedTerm;
+        if (isNewTerm && servedTerm != 0 && lease != null && nowNanos - servedNanos >= ELECTION_NANOS_MAX) {
+            leave();
+            reader.invalidateAll();
+        }
+        servedNanos = isNewTerm || sent.atNanos() - servedNanos > 0 ? sent.atNanos() : servedNanos;
+        servedTerm = term;
+    }
+
+    /**
+     * Applies the end of a request. Returns whether its caches have all invalidations up to the answer.
+     *
+     * @param outcome null if the request has failed
+     */
+    boolean answered(Sent sent, @Nullable Outcome outcome, long nowNanos) {
+        var answer = decoded(sent, outcome);
+        boolean isCurrent = answer != null && !isOutdated && answer.position().term() >= reader.term();
+        if (answer != null && isCurrent && sent.listen().renews()) {
+            served(sent, answer.position().term(), nowNanos);
+        }
+        var shared = sent.lease();
+        boolean isOwn = shared != null
+                && shared == lease
+                && (hasNotices || sent.caches().size() == joined.size());
+        boolean isComplete = answer != null && isCurrent && (shared == null || (isOwn && answer.active()));
+        long changesBefore = appliedChanges;
+        if (answer != null && isCurrent) {
+            apply(sent, answer, isComplete, nowNanos);
+        }
+        schedule(sent, outcome == null, isComplete, appliedChanges > changesBefore, nowNanos);
+        if (isOwn && sent.listen().renews() && outcome != null && (answer == null || (isCurrent && !isComplete))) {
+            dismissed(nowNanos);
+        }
+        return isComplete;
+    }
+
+    private void apply(Sent sent, PollResponse answer, boolean isComplete, long nowNanos) {
+        var shared = sent.lease();
+        var named = Set.copyOf(shared == null ? sent.caches() : List.of());
+        boolean hasChanges = reader.apply(
+                answer,
+                cache -> isComplete && (shared == null ? named.contains(cache) : cache.lease == shared),
+                isComplete && (shared != null || lease == null));
+        appliedChanges += hasChanges && shared != null ? 1 : 0;
+        if (shared == null) {
+            for (var cache : sent.caches()) {
+                reader.applyIfClosed(cache, answer);
+                caughtUp(cache, sent, answer.position(), nowNanos);
+            }
+        } else if (isComplete) {
+            shared.position = shared.position.max(answer.position());
+            confirmedChanges = Math.max(confirmedChanges, sent.appliedChanges());
+        }
+        advance();
+        if (shared != null && isComplete && answer.recovery() == 0 && reader.recovery() == 0) {
+            grant(shared, sent, answer.position().term(), nowNanos);
+        }
+    }
+
+    /** A renewing request for named caches is sent only after they have joined. */
+    private void caughtUp(LeasedValues cache, Sent sent, Position at, long nowNanos) {
+        advance(cache);
+        if (sent.listen().renews() && cache.cursor.mode != CacheCursor.Mode.CLOSED && behind.remove(cache)) {
+            if (lease == null) {
+                lease = new SubscriberLease(at);
+                restart(nowNanos, RENEWAL_NANOS);
+            }
+            advance();
+            cache.lease = lease;
+        }
+    }
+
+    /** Raises the stamp for a cache's loads. Call it after all caches have applied a change, because a load can read their values. */
+    public void advance(LeasedValues cache) {
+        cache.cursor.stamp = Math.max(cache.cursor.stamp, reader.stampAt(PollReader.positionOf(cache)));
+        advance();
+    }
+
+    private void advance() {
+        if (lease != null) {
+            lease.stamp = Math.max(lease.stamp, reader.stampAt(lease.position));
+        }
+    }
+
+    private void grant(SubscriberLease shared, Sent sent, long term, long nowNanos) {
+        if (sent.listen().renews() || !safeguards.contains(SubscriberSafeguard.ONLY_RENEWALS_LEASE)) {
+            long from = safeguards.contains(SubscriberSafeguard.COUNT_FROM_SENDING) ? sent.atNanos() : nowNanos;
+            shared.grant(term, from + LEASE_NANOS);
+        }
+    }
+
+    // Justification: two requests can be equal, but each has its own answer.
+    @SuppressWarnings("ReferenceEquality")
+    private void schedule(Sent sent, boolean hasFailed, boolean isComplete, boolean hasChanges, long nowNanos) {
+        if (lease == null) {
+            return;
+        }
+        // If a renewal brings the invalidations, the waiting request is probably stuck. A young one only awaits its
+        // round.
+        boolean isStuck = waiting != null && sent.listen().renews() && nowNanos - waiting.atNanos() >= PAUSE_NANOS;
+        if (sent == waiting || (hasChanges && (waiting == null || isStuck))) {
+            waiting = null;
+            boolean isAhead = isComplete && !lease.position.equals(sent.listen().seen());
+            waitAtNanos = isAhead ? nowNanos : sent.atNanos() + PAUSE_NANOS;
+        }
+        if (sent == renewal) {
+            renewal = null;
+            renewAtNanos = sent.atNanos() + (isComplete && reader.recovery() == 0 ? RENEWAL_NANOS : PAUSE_NANOS);
+            if (hasFailed) {
+                // The waiting request is probably stuck at the same member.
+                waiting = null;
+            }
+        }
+    }
+
+    /** Without an unconfirmed invalidation, no writer has waited for this client. */
+    private void dismissed(long nowNanos) {
+        leave();
+        if (appliedChanges > confirmedChanges && backoff.isLate(LEASE_NANOS, nowNanos)) {
+            pauseEndNanos = backoff.pause(nowNanos);
+        }
+        confirmedChanges = appliedChanges;
+    }
+
+    /** Returns the time until the next request is due, or {@link #NEVER}. */
+    long waitNanos(long nowNanos) {
+        return lease == null
+                ? NEVER
+                : Math.min(
+                        renewal == null ? renewAtNanos - nowNanos : NEVER,
+                        waiting == null ? waitAtNanos - nowNanos : NEVER);
+    }
+}

@@ -1,0 +1,46 @@
+package io.concord.cache.local.values;
+
+import io.concord.core.operation.Position;
+
+/** The cluster's state of one local cache, as far as this instance has applied it. Changed under the lock of the {@code Subscriber}. */
+public final class CacheCursor {
+    /** How the cluster takes the evictions of a cache. */
+    public enum Mode {
+        UNKNOWN,
+        /** The cluster records none, until the cache is opened. */
+        CLOSED,
+        LOGGED,
+        RELAYED
+    }
+
+    public volatile Mode mode = Mode.UNKNOWN;
+
+    /** Whether no call has read or changed the cache. */
+    public volatile boolean isUnused = true;
+
+    public final FirstReads firstReads = new FirstReads();
+
+    /** Whether a writer that is cut off must leave no stale value. A {@code SharedAnnouncement} covers a slow commit only after a minute. */
+    public volatile boolean announcesEachCommit;
+
+    /** The stamp for a load while the cache is not subscribed. */
+    public volatile long stamp;
+
+    /** All invalidations up to here are applied. The position of a lease counts, too. */
+    public Position position = Position.BEGINNING;
+
+    /** The newest answer that has told the mode and the announcements. */
+    public Position described = Position.BEGINNING;
+
+    /** The tick of this instance's last notice. Its puts have that stamp, whatever it had not applied by then. */
+    public long ownTick;
+
+    public void reset() {
+        if (mode != Mode.UNKNOWN) {
+            firstReads.end();
+        }
+        mode = Mode.UNKNOWN;
+        position = Position.BEGINNING;
+        described = Position.BEGINNING;
+    }
+}

@@ -1,0 +1,342 @@
+package io.concord.cache.local.values;
+
+import io.concord.core.model.Entry;
+import io.concord.cache.statistics.CacheActivity;
+import io.concord.core.model.Key;
+import io.concord.core.model.Namespace;
+import io.concord.core.operation.Invalidated;
+import io.concord.core.operation.Invalidated.Slot;
+import io.concord.core.protocol.client.CacheCounts.Count;
+import io.concord.jcache.api.DropReason;
+import io.concord.jcache.api.NearCacheStatistics;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The values of one cache in this instance, with the invalidations and the lease that make them valid. Stamps are those of {@link
+ * io.concord.transport.StoreConnection#stamp}. Thread-safe; the subscriber invalidates under its lock.
+ */
+public final class LeasedValues implements NearCacheStatistics {
+    /** The fingerprint that every change in the cache invalidates, except those of {@link #noteOwnChange}. */
+    public static final int ANY_KEY = 0;
+
+    /** The fingerprint that all tagged values share. */
+    public static final int ANY_TAG = 1;
+
+    /** Applications can have configured this name. */
+ public static final System.Logger LOG = System.getLogger("io.concord.cache.local.Subscription");
+    private static final int EXPIRIES_PER_TICK_MAX = 4_096;
+    private static final int OWN_CHANGES_MAX = 1_024;
+
+    public final LocalMap values;
+    public final LongAdder hits = new LongAdder();
+    public final LongAdder staleHits = new LongAdder();
+    public final ChangedKeys changed = new ChangedKeys();
+    public final CacheCursor cursor = new CacheCursor();
+
+    /** Null while the cache is not subscribed. */
+    public volatile @Nullable SubscriberLease lease;
+
+    private final Namespace namespace;
+
+    private final boolean refusesOvertaken;
+
+    /** No load with a lower stamp is stored. All caches of a manager share it. */
+    private final AtomicLong oldestLoad;
+
+    private final Map<String, KeyVersions> versionsByPrefix = new ConcurrentHashMap<>();
+
+    /** The hash codes of the ambiguous keys that this instance is changing, by the fingerprints of their names. */
+    private final Map<Integer, Integer> ownChanges = new ConcurrentHashMap<>();
+
+    private final Set<String> logged = ConcurrentHashMap.newKeySet();
+    private volatile boolean used;
+    private volatile boolean isClosed;
+    private long usedNanos;
+
+    public LeasedValues(Namespace namespace, long entriesMax, AtomicLong oldestLoad, Set<SubscriberSafeguard> safeguards) {
+        this.namespace = namespace;
+        this.values = new LocalMap(entriesMax);
+        this.oldestLoad = oldestLoad;
+        this.refusesOvertaken = safeguards.contains(SubscriberSafeguard.REFUSE_OVERTAKEN_LOAD);
+    }
+
+    public Namespace namespace() {
+        return namespace;
+    }
+
+    /** Call this before the first load with the prefix begins. */
+    public KeyVersions versions(String prefix) {
+        return versionsByPrefix.computeIfAbsent(prefix, KeyVersions::new);
+    }
+
+    /** Lets the next invalidation of this name spare the ambiguous keys that cannot be equal. Otherwise a put would remove the one before. */
+    public void noteOwnChange(Key name, int hash) {
+        if (ownChanges.size() >= OWN_CHANGES_MAX) {
+            ownChanges.clear();
+        }
+        ownChanges.put(name.fingerprint(), hash);
+    }
+
+    /** Returns whether all changes that have returned to their writers are applied. Check this before {@link #find}. */
+    public boolean isLeased(long nowNanos) {
+        if (!used) {
+            used = true;
+        }
+        var shared = lease;
+        return shared != null && shared.isValid(nowNanos);
+    }
+
+    /** Returns the stamp for a load that begins now. The connection's stamp can be ahead of the values that the load reads. */
+    public long stamp() {
+        var shared = lease;
+        return shared == null ? cursor.stamp : shared.stamp;
+    }
+
+    public LocalMap.@Nullable Entry find(Object key, long nowNanos) {
+        return values.get(key, nowNanos);
+    }
+
+    public Stream<LocalMap.Entry> live(long nowNanos) {
+        return values.live(nowNanos);
+    }
+
+    /** Stores an entry, unless it was invalidated after its stamp. */
+    public boolean keep(LocalMap.Entry entry, boolean replacing, long nowNanos) {
+        return values.put(
+                entry,
+                nowNanos,
+                existing -> (existing == null || (replacing && existing.stamp() <= entry.stamp()))
+                        && (!refuses(entry.fingerprints(), entry.stamp(), entry.digest()) || !refusesOvertaken));
+    }
+
+    /** Returns whether a load with this stamp may be old. */
+    public boolean refuses(int[] fingerprints, long stamp, long digest) {
+        return isClosed || stamp < oldestLoad.get() || isChangedSince(fingerprints, stamp, digest);
+    }
+
+    public boolean isChangedSince(int[] fingerprints, long stamp, long digest) {
+        for (int fingerprint : fingerprints) {
+            if (changed.isChangedSince(fingerprint, stamp, digest)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Drops values for a change by the application. */
+    public void drop(int fingerprint) {
+        drop(fingerprint, reasonOfChange(fingerprint));
+    }
+
+    public void drop(int fingerprint, DropReason reason) {
+        values.invalidate(fingerprint, Long.MAX_VALUE, reason);
+    }
+
+    private DropReason reasonOfChange(int fingerprint) {
+        boolean isOfOtherKeys = fingerprint == ANY_KEY;
+        for (var versions : versionsByPrefix.values()) {
+            isOfOtherKeys |= fingerprint == versions.fingerprint();
+        }
+        return isOfOtherKeys ? DropReason.AMBIGUOUS_KEY : DropReason.EVICTED;
+    }
+
+    public boolean drop(Object key, Object value) {
+        return drop(key, value, DropReason.EVICTED);
+    }
+
+    public boolean drop(Object key, Object value, DropReason reason) {
+        return values.remove(key, value, reason);
+    }
+
+    /** Drops all values for a clear by the application. */
+    public void dropAll() {
+        dropAll(DropReason.CLEARED);
+    }
+
+    public void dropAll(DropReason reason) {
+        values.invalidateAll(Long.MAX_VALUE, reason);
+    }
+
+    /** No invalidation arrives any more, but calls can still be under way. */
+    public void close() {
+        isClosed = true;
+        values.clear();
+    }
+
+    public void invalidate(int fingerprint, long stamp) {
+        invalidate(fingerprint, stamp, DropReason.EVICTED);
+    }
+
+    public void invalidate(int fingerprint, long stamp, DropReason reason) {
+        invalidate(new Slot(fingerprint, stamp), reason);
+    }
+
+    /** Records before it removes, so that a concurrent {@link #keep} is either refused or undone. */
+    private void invalidate(Slot slot, DropReason reason) {
+        changed.record(slot.fingerprint(), slot.stamp(), slot.digest());
+        values.invalidate(slot.fingerprint(), slot.stamp(), slot.digest(), reason);
+    }
+
+    private void invalidateAll(long stamp, DropReason reason) {
+        changed.recordAll(stamp);
+        values.invalidateAll(stamp, reason);
+    }
+
+    /** Applies invalidations whose stamps are converted already. Each name also concerns the keys that may be equal to its key. */
+    public void invalidate(Invalidated names, DropReason reasonOfAll) {
+        if (names.all() != 0) {
+            invalidateAll(names.all(), reasonOfAll);
+        }
+        long ofAnyKey = 0;
+        for (var slot : names.slots()) {
+            if (invalidateName(slot)) {
+                ofAnyKey = Math.max(ofAnyKey, slot.stamp());
+            }
+        }
+        if (ofAnyKey != 0) {
+            invalidate(ANY_KEY, ofAnyKey, DropReason.AMBIGUOUS_KEY);
+        }
+        if (names.all() != 0) {
+            ownChanges.clear();
+        }
+    }
+
+    /** Returns whether the name may stand for any ambiguous key. */
+    private boolean invalidateName(Slot slot) {
+        invalidate(slot, DropReason.EVICTED);
+        int name = slot.fingerprint();
+        long stamp = slot.stamp();
+        var hash = ownChanges.remove(name);
+        if (hash != null) {
+            invalidate(hash, stamp);
+        }
+        boolean isVersion = false;
+        for (var versions : versionsByPrefix.values()) {
+            isVersion |= versions.isVersion(name);
+            if (versions.isForeign(name)) {
+                invalidate(versions.fingerprint(), stamp, DropReason.AMBIGUOUS_KEY);
+            }
+        }
+        return hash == null && !isVersion;
+    }
+
+    /**
+     * Returns the fingerprints that an announcement of these names concerns. The names come first, so their values count as evicted.
+     *
+     * @param names empty for all keys
+     */
+    public Set<Long> announced(Collection<Integer> names) {
+        var keys = new LinkedHashSet<Long>();
+        names.forEach(name -> keys.add((long) name));
+        keys.add(names.isEmpty() ? ChangedKeys.ALL : ANY_KEY);
+        for (int name : names) {
+            for (var versions : versionsByPrefix.values()) {
+                if (versions.isForeign(name)) {
+                    keys.add((long) versions.fingerprint());
+                }
+            }
+        }
+        return keys;
+    }
+
+    /** Replaces the announcements of other instances. A new one invalidates its keys. */
+    public void setAnnounced(Set<Long> keys, LongSupplier stamp) {
+        var before = changed.foreign();
+        changed.setForeign(keys);
+        for (long key : keys) {
+            if (!before.contains(key)) {
+                invalidateAnnounced(key, stamp);
+            }
+        }
+    }
+
+    /** Ends the announcements of an earlier leader. */
+    public void endAnnounced(LongSupplier stamp) {
+        changed.foreign().forEach(key -> invalidateAnnounced(key, stamp));
+        changed.setForeign(Set.of());
+    }
+
+    private void invalidateAnnounced(long key, LongSupplier stamp) {
+        if (key == ChangedKeys.ALL) {
+            invalidateAll(stamp.getAsLong(), DropReason.CLEARED);
+        } else {
+            invalidate((int) key, stamp.getAsLong(), reasonOfChange((int) key));
+        }
+    }
+
+    public void warnOnce(String fact, String reason) {
+        if (logged.add(fact)) {
+            LOG.log(System.Logger.Level.WARNING, "cache '" + namespace + "' " + fact + ": " + reason);
+        }
+    }
+
+    public void limitWeight(long max) {
+        values.limitWeight(max);
+    }
+
+    public long count(int fingerprint, long nowNanos) {
+        return values.count(fingerprint, nowNanos);
+    }
+
+    public void limitAge(long millis) {
+        values.limitAge(TimeUnit.MILLISECONDS.toNanos(millis));
+    }
+
+    /** Frees expired values. Returns whether the application has used the cache since the last call. */
+    public boolean tick(long nowNanos) {
+        values.removeExpired(nowNanos, EXPIRIES_PER_TICK_MAX);
+        boolean wasUsed = used;
+        used = false;
+        usedNanos = wasUsed ? nowNanos : usedNanos;
+        return wasUsed;
+    }
+
+    public boolean wasUsedLately(long nowNanos) {
+        return used || nowNanos - usedNanos < TimeUnit.MINUTES.toNanos(1);
+    }
+
+    public void countIn(CacheActivity activity) {
+        activity.include(Count.HITS, hits::sum);
+        activity.includeDrops(values::drops);
+    }
+
+    /** Returns how many values were removed to make room. */
+    public long evictions() {
+        return values.drops(DropReason.SIZE);
+    }
+
+    @Override
+    public long localDrops(DropReason reason) {
+        return values.drops(reason);
+    }
+
+    @Override
+    public long localHits() {
+        return hits.sum();
+    }
+
+    @Override
+    public long staleHits() {
+        return staleHits.sum();
+    }
+
+    @Override
+    public long localEntries() {
+        return values.size();
+    }
+
+    @Override
+    public long recalls() {
+        return 0;
+    }
+}

@@ -1,0 +1,15 @@
+package io.concord.cache.local.values;
+
+/** Rules of local caches that the simulation switches off, to show that it finds the fault. A real client has all of them. */
+public enum SubscriberSafeguard {
+    /** A lease counts from the sending of its renewal. */
+    COUNT_FROM_SENDING,
+    /** The answer to a waiting request grants no lease, because its member may be behind. */
+    ONLY_RENEWALS_LEASE,
+    /** A value is not stored if its key or a tag was invalidated after its stamp. */
+    REFUSE_OVERTAKEN_LOAD,
+    /** An answer that was overtaken does not replace the announcements. */
+    ONLY_NEWER_ANSWERS,
+    /** An invalidation that arrives after this instance's put removes that value, even if it has an older stamp. */
+    LATE_ANSWERS_DROP_PUTS
+}

@@ -1,0 +1,114 @@
+package io.concord.cache.local.subscription;
+
+import io.concord.cache.local.SimulatedMembers;
+import io.concord.cache.local.SimulatedConnection;
+import io.concord.cache.local.Bug;
+import io.concord.cache.local.World;
+import io.concord.cache.local.values.LeasedValues;
+import io.concord.cache.local.values.SubscriberSafeguard;
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.concord.core.format.FormatLevel;
+import io.concord.core.model.Namespace;
+import io.concord.core.operation.Invalidated;
+import io.concord.core.operation.Subscribe;
+import io.concord.core.protocol.batch.BatchOutcome.Changed;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+class SubscriberStateTest {
+    private final Set<SubscriberSafeguard> all = EnumSet.allOf(SubscriberSafeguard.class);
+    private final World world = new World(1, Bug.NONE);
+    private final PollReader reader =
+            new PollReader(new SimulatedConnection(world, new SimulatedMembers(world, FormatLevel.FOURTH)), all);
+    private final SubscriberState state = new SubscriberState("shop", false, reader, all, 0);
+    private final LeasedValues prices = reader.open(new Namespace("prices"), 10);
+
+    @Test
+    void only_an_idle_client_leaves() {
+        join(prices, 0);
+        for (int second = 0; second < 200; second++) {
+            renew(second, true);
+            assertThat(prices.isLeased(nanos(second))).isTrue();
+        }
+
+        for (int second = 200; second < 400; second++) {
+            renew(second, true);
+        }
+
+        assertThat(state.nextUnsubscription()).isEqualTo(new Subscribe(7, "shop", List.of()));
+        assertThat(state.waitNanos(nanos(400))).isEqualTo(SubscriberState.NEVER);
+    }
+
+    @Test
+    void a_client_backs_off_after_it_has_twice_kept_a_writer_waiting() {
+        join(prices, 0);
+        dismissAfterEviction(0, 10);
+        assertThat(state.isPaused(0)).isFalse();
+
+        join(prices, 5);
+        dismissAfterEviction(5, 11);
+
+        assertThat(state.isPaused(nanos(14))).isTrue();
+        assertThat(state.isPaused(nanos(15))).isFalse();
+    }
+
+    @Test
+    void a_client_that_has_kept_no_writer_waiting_can_join_at_once() {
+        join(prices, 0);
+        dismissAfterEviction(0, 8);
+
+        for (int second = 5; second < 30; second += 5) {
+            join(prices, second);
+            renew(second, true);
+            renew(second + 3, false);
+
+            assertThat(state.hasJoined(prices)).isFalse();
+            assertThat(state.isPaused(nanos(second + 3))).isFalse();
+        }
+    }
+
+    @Test
+    void a_late_answer_confirms_nothing_for_a_cache_that_it_lacks() {
+        join(prices, 0);
+        var early = requireNonNull(state.nextWait(0));
+        join(reader.open(new Namespace("pages"), 10), 0);
+        state.answered(early, new Changed(1, 12, true, List.of(Invalidated.NOTHING), Invalidated.NOTHING), 0);
+
+        assertThat(requireNonNull(state.nextWait(0)).listen().seen().stamp()).isEqualTo(9);
+    }
+
+    /** The first renewal is due at once. */
+    private void join(LeasedValues cache, int second) {
+        long now = nanos(second - 1);
+        state.subscribed(state.subscription(List.of(cache)), List.of(cache), 7, now);
+        state.answered(state.of(List.of(cache), true, now), answer(false), now);
+    }
+
+    private void renew(int second, boolean active) {
+        var sent = state.nextRenewal(nanos(second));
+        if (sent != null) {
+            state.answered(sent, answer(active), nanos(second));
+        }
+    }
+
+    private void dismissAfterEviction(int second, long stamp) {
+        var eviction = new Invalidated(0, List.of(new Invalidated.Slot(42, stamp)));
+        state.answered(
+                requireNonNull(state.nextRenewal(nanos(second))),
+                new Changed(1, stamp, false, List.of(eviction), Invalidated.NOTHING),
+                nanos(second));
+    }
+
+    private static Changed answer(boolean active) {
+        return new Changed(1, 9, active, List.of(Invalidated.NOTHING), Invalidated.NOTHING);
+    }
+
+    private static long nanos(int seconds) {
+        return TimeUnit.SECONDS.toNanos(seconds);
+    }
+}
