@@ -1,15 +1,15 @@
 package io.concord.spring;
 
 import io.concord.cache.internal.FrameworkSettings;
-import java.util.HashMap;
-import java.util.Map;
 import io.concord.jcache.api.ConcordCache;
 import io.concord.jcache.api.ConcordCaches;
 import io.concord.jcache.api.Eviction;
 import io.concord.jcache.api.OnUnavailable;
 import io.concord.jcache.api.Values;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -60,7 +60,8 @@ public record CacheSettings(
         boolean onUnavailableSet,
         double verify,
         boolean followDatabase,
-        Optional<Duration> staleMaxAge, Map<String, String> others) {
+        Optional<Duration> staleMaxAge,
+        Map<String, String> others) {
     private static final String TIME_TO_IDLE = "time-to-idle";
 
     /**
@@ -76,8 +77,8 @@ public record CacheSettings(
                     + "; it must be at least 1 ms, or not set for values of any age");
         }
         others = Map.copyOf(others);
- others.forEach(FrameworkSettings::parse);
- tags = Set.copyOf(tags);
+        others.forEach(FrameworkSettings::parse);
+        tags = Set.copyOf(tags);
         ConcordCaches.requireTags(tags);
         if (onIncompatibleValue == Fallback.STALE || onIncompatibleValue == Fallback.ROLLBACK) {
             throw new IllegalArgumentException("on-incompatible-value is "
@@ -90,8 +91,37 @@ public record CacheSettings(
     }
 
     /** Creates settings without {@code others}. */
-    public CacheSettings(Optional<Duration> timeToLive, String keyPrefix, boolean allowNullValues, Fallback onIncompatibleValue, Fallback onUnavailable, boolean awaitWrites, Set<String> tags, Eviction eviction, boolean readsRenew, Optional<Values> values, boolean onUnavailableSet, double verify, boolean followDatabase, Optional<Duration> staleMaxAge) {
-        this(timeToLive, keyPrefix, allowNullValues, onIncompatibleValue, onUnavailable, awaitWrites, tags, eviction, readsRenew, values, onUnavailableSet, verify, followDatabase, staleMaxAge, Map.of());
+    public CacheSettings(
+            Optional<Duration> timeToLive,
+            String keyPrefix,
+            boolean allowNullValues,
+            Fallback onIncompatibleValue,
+            Fallback onUnavailable,
+            boolean awaitWrites,
+            Set<String> tags,
+            Eviction eviction,
+            boolean readsRenew,
+            Optional<Values> values,
+            boolean onUnavailableSet,
+            double verify,
+            boolean followDatabase,
+            Optional<Duration> staleMaxAge) {
+        this(
+                timeToLive,
+                keyPrefix,
+                allowNullValues,
+                onIncompatibleValue,
+                onUnavailable,
+                awaitWrites,
+                tags,
+                eviction,
+                readsRenew,
+                values,
+                onUnavailableSet,
+                verify,
+                followDatabase,
+                staleMaxAge,
+                Map.of());
     }
 
     /** Creates settings that leave the maximum age of stale values to the client. */
@@ -244,7 +274,8 @@ public record CacheSettings(
     public Optional<Duration> timeToIdle() {
         return readsRenew
                 ? timeToLive
-                : Optional.ofNullable(others.get(TIME_TO_IDLE)).map(text -> (Duration) FrameworkSettings.parse(TIME_TO_IDLE, text));
+                : Optional.ofNullable(others.get(TIME_TO_IDLE))
+                        .map(text -> (Duration) FrameworkSettings.parse(TIME_TO_IDLE, text));
     }
 
     /**
@@ -258,14 +289,19 @@ public record CacheSettings(
         return switch (name) {
             case "time-to-live" -> expiring(Optional.of((Duration) value), timeToIdle());
             case TIME_TO_IDLE ->
-                expiring(timeToLive.filter(time -> !readsRenew), Optional.of((Duration) value).filter(time -> !time.equals(FrameworkSettings.NEVER)));
+                expiring(
+                        timeToLive.filter(time -> !readsRenew),
+                        Optional.of((Duration) value).filter(time -> !time.equals(FrameworkSettings.NEVER)));
             case "evictable" -> withEvictable((Boolean) value);
             case "max-entries" -> withMaxEntries((Long) value);
             case "max-size" -> withMaxSize(DataSize.ofBytes((Long) value));
             case "values" -> withValues(Values.valueOf(value.toString().toUpperCase(Locale.ROOT)));
-            case "on-unavailable" -> withOnUnavailable(Fallback.valueOf(value.toString().toUpperCase(Locale.ROOT)));
+            case "on-unavailable" ->
+                withOnUnavailable(Fallback.valueOf(value.toString().toUpperCase(Locale.ROOT)));
             case "stale-max-age" -> withStaleMaxAge((Duration) value);
-            case "near-cache", "share-values" -> throw new IllegalArgumentException(name + " must be known before a cache opens; set concord.client.caches.NAME." + name);
+            case "near-cache", "share-values" ->
+                throw new IllegalArgumentException(
+                        name + " must be known before a cache opens; set concord.client.caches.NAME." + name);
             default -> changed(copy -> copy.others.put(name, text));
         };
     }
@@ -288,9 +324,14 @@ public record CacheSettings(
             var name = entry.getKey();
             var text = entry.getValue().value();
             boolean differsIfLocal = name.equals("on-unavailable") || name.equals("max-entries");
-            boolean isSet = !entry.getValue().origin().equals("default") || (differsIfLocal && place != null && place.value().equals("local"));
+            boolean isSet = !entry.getValue().origin().equals("default")
+                    || (differsIfLocal && place != null && place.value().equals("local"));
             // A limit implies evictable, and a policy of the application has no times.
-            boolean isImplied = (name.equals("evictable") && text.equals("true") && eviction.evictable().isEmpty()) || text.equals("never") || text.startsWith("by ");
+            boolean isImplied = (name.equals("evictable")
+                            && text.equals("true")
+                            && eviction.evictable().isEmpty())
+                    || text.equals("never")
+                    || text.startsWith("by ");
             if (isSet && !isImplied && !name.matches("preset|near-cache|share-values")) {
                 settings = settings.with(name, text);
             }
@@ -397,8 +438,7 @@ public record CacheSettings(
 
     private static void requirePositive(Duration duration) {
         if (duration.toMillis() <= 0) {
-            throw new IllegalArgumentException("time to live is " + duration
-                    + "; it must be at least 1 ms, or never");
+            throw new IllegalArgumentException("time to live is " + duration + "; it must be at least 1 ms, or never");
         }
     }
 
@@ -419,7 +459,8 @@ public record CacheSettings(
                 copy.onUnavailableSet,
                 copy.verify,
                 copy.followDatabase,
-                copy.staleMaxAge, copy.others);
+                copy.staleMaxAge,
+                copy.others);
     }
 
     /** The components while they are changed. */
@@ -438,6 +479,6 @@ public record CacheSettings(
         double verify = verify();
         boolean followDatabase = followDatabase();
         Optional<Duration> staleMaxAge = staleMaxAge();
- final Map<String, String> others = new HashMap<>(others());
+        final Map<String, String> others = new HashMap<>(others());
     }
 }

@@ -1,10 +1,10 @@
 package io.concord.spring;
 
-import io.concord.jcache.api.EffectiveSetting;
 import io.concord.cache.internal.DirectMisses;
 import io.concord.cache.internal.LocalHits;
 import io.concord.jcache.api.CachedResults;
 import io.concord.jcache.api.ConcordCache;
+import io.concord.jcache.api.EffectiveSetting;
 import io.concord.spi.Failures;
 import java.util.Map;
 import java.util.Objects;

@@ -1,9 +1,9 @@
 package io.concord.spring;
 
-import io.concord.settings.CacheSetting;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.concord.embedded.ConcordTest;
+import io.concord.settings.CacheSetting;
 import org.junit.jupiter.api.Test;
 
 @ConcordTest

@@ -1,7 +1,7 @@
 package io.concord.cache;
 
-import io.concord.cache.store.Relay;
 import io.concord.cache.store.Backend;
+import io.concord.cache.store.Relay;
 import io.concord.cache.store.Scope;
 import io.concord.cache.store.Stages;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package io.concord.cache;
 
-import java.util.Map;
-import java.util.function.Function;
 import io.concord.cache.store.Caller;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.IntConsumer;
 
 /**

@@ -1,9 +1,9 @@
 package io.concord.cache;
 
 import io.concord.cache.internal.Availability;
-import io.concord.cache.store.Relay;
 import io.concord.cache.store.Backend.Held;
 import io.concord.cache.store.Backend.Put;
+import io.concord.cache.store.Relay;
 import io.concord.cache.store.Scope;
 import io.concord.cache.store.Stages;
 import java.util.ArrayList;

@@ -1,27 +1,22 @@
 package io.concord.cache;
 
-import io.concord.cache.store.Caller;
-import java.util.concurrent.CompletionStage;
-import io.concord.core.model.Key;
-import io.concord.cache.store.Backend.EntrySlot;
-import java.util.HashMap;
-import io.concord.cache.shared.SharedSlot;
-import io.concord.cache.operation.CacheEntries;
-import java.util.Map;
-import io.concord.cache.operation.Integration;
-import java.lang.reflect.Type;
-import io.concord.cache.setup.ExpiryRules;
-import io.concord.settings.CacheSetting;
 import io.concord.cache.internal.Availability;
-import io.concord.cache.local.LocalConnection;
 import io.concord.cache.local.LocalBackend;
+import io.concord.cache.local.LocalConnection;
 import io.concord.cache.local.LocalSearch;
 import io.concord.cache.local.Subscription;
+import io.concord.cache.operation.CacheEntries;
 import io.concord.cache.operation.ClusterBackend;
+import io.concord.cache.operation.Integration;
 import io.concord.cache.operation.NearReads;
+import io.concord.cache.setup.ExpiryRules;
 import io.concord.cache.setup.SetupResolver;
+import io.concord.cache.shared.SharedSlot;
 import io.concord.cache.shared.SharedValues;
 import io.concord.cache.statistics.Reporter;
+import io.concord.cache.store.Backend.EntrySlot;
+import io.concord.cache.store.Caller;
+import io.concord.core.model.Key;
 import io.concord.core.protocol.client.InstanceReport;
 import io.concord.jcache.api.CachedResults;
 import io.concord.jcache.api.ConcordCache;
@@ -29,9 +24,14 @@ import io.concord.jcache.api.NearCacheStatistics;
 import io.concord.jcache.api.OnUnavailable;
 import io.concord.jcache.api.ResultMode;
 import io.concord.jcache.api.ResultPolicy;
+import io.concord.settings.CacheSetting;
 import io.concord.settings.NearSettings;
+import java.lang.reflect.Type;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /** Assembles the engine for one cache. Each adapter gets its own {@link CachedResults}; those with local values share them. Thread-safe. */
@@ -68,9 +68,9 @@ public final class CacheEngine {
     /** Returns the entrance for an adapter that may apply the expiry of local values itself. */
     public CachedResults results(
             ResultPolicy policy, Integration integration, NearReads<Object> copies, ExpiryRules expiry) {
- var setup = settings.ofLocalValues();
-        var cluster = new ClusterBackend(
-                cache, integration, policy.keyPrefix(), localCaches.stamps(), setup.keepsEntries());
+        var setup = settings.ofLocalValues();
+        var cluster =
+                new ClusterBackend(cache, integration, policy.keyPrefix(), localCaches.stamps(), setup.keepsEntries());
         var local = localEntries(cluster, settings.mode(policy), expiry);
         var state = new WriteOrder(
                 local == null ? cluster : local, policy, evictionRetries, waits, EnumSet.allOf(Safeguard.class));
@@ -98,13 +98,15 @@ public final class CacheEngine {
         var loads = new Loads(new WriteOrder(cluster, policy, evictionRetries));
         return new EntryLoads() {
             @Override
-            public <K, V> CompletionStage<Map<K, V>> getAll(Map<K, Key> names, @Nullable Type resultType, BulkRead<K, V> read) {
+            public <K, V> CompletionStage<Map<K, V>> getAll(
+                    Map<K, Key> names, @Nullable Type resultType, BulkRead<K, V> read) {
                 return loads.getAll(slots(cluster, names, resultType, read.caller()), read);
             }
         };
     }
 
-    private static <K> Map<K, EntrySlot> slots(ClusterBackend cluster, Map<K, Key> names, @Nullable Type resultType, Caller caller) {
+    private static <K> Map<K, EntrySlot> slots(
+            ClusterBackend cluster, Map<K, Key> names, @Nullable Type resultType, Caller caller) {
         var slots = new HashMap<K, EntrySlot>();
         names.forEach((key, name) -> slots.put(key, new SharedSlot(cluster, key, name, caller, resultType, false)));
         return slots;
@@ -122,7 +124,8 @@ public final class CacheEngine {
                                     + "': it has a loader or a writer");
             return null;
         }
-        return new LocalBackend(cluster, subscription(), settings.ofLocalValues(), expiry, mode.onUnavailable() == OnUnavailable.STALE);
+        return new LocalBackend(
+                cluster, subscription(), settings.ofLocalValues(), expiry, mode.onUnavailable() == OnUnavailable.STALE);
     }
 
     public int unsentEvictions() {

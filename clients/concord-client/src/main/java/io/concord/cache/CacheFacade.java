@@ -1,9 +1,5 @@
 package io.concord.cache;
 
-import java.util.HashMap;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import java.util.LinkedHashSet;
 import io.concord.cache.internal.Availability;
 import io.concord.cache.internal.CommitSteps;
 import io.concord.cache.internal.DatabaseSession;
@@ -11,11 +7,11 @@ import io.concord.cache.internal.LeaseWait;
 import io.concord.cache.internal.LocalHits;
 import io.concord.cache.operation.ClusterBackend;
 import io.concord.cache.setup.CacheSetup;
-import io.concord.cache.store.Caller;
-import io.concord.cache.store.CallerThread;
 import io.concord.cache.store.Backend.EntrySlot;
 import io.concord.cache.store.Backend.FillResult;
 import io.concord.cache.store.Backend.ReadResult;
+import io.concord.cache.store.Caller;
+import io.concord.cache.store.CallerThread;
 import io.concord.cache.store.Scope;
 import io.concord.cache.store.Stages;
 import io.concord.cache.store.ValueStore;
@@ -29,6 +25,10 @@ import io.concord.jcache.api.ResultPolicy;
 import io.concord.jcache.api.UnsupportedKeyException;
 import io.concord.spi.Failures;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -45,7 +45,8 @@ import org.jspecify.annotations.Nullable;
 /** The entrance of the engine for one cache: answers a hit from memory, passes all other calls to {@link TransactionalCall}, and lets threads wait. */
 // Justification: the stages complete with null for a miss.
 @SuppressWarnings("NullAway")
-final class CacheFacade implements CachedResults, EngineParts.Source, LocalHits.Source, LeaseWait, CommitSteps, BulkRead.Source {
+final class CacheFacade
+        implements CachedResults, EngineParts.Source, LocalHits.Source, LeaseWait, CommitSteps, BulkRead.Source {
     private static final Object ABSENT = new Object();
 
     private final Parts cache;

@@ -2,9 +2,9 @@ package io.concord.cache;
 
 import io.concord.cache.CacheChange.AfterRollback;
 import io.concord.cache.internal.ChangedCaches;
-import io.concord.cache.store.Relay;
 import io.concord.cache.store.Backend.EntrySlot;
 import io.concord.cache.store.Backend.Held;
+import io.concord.cache.store.Relay;
 import io.concord.cache.store.Scope;
 import io.concord.cache.store.Stages;
 import io.concord.jcache.api.CacheTransaction;

@@ -1,14 +1,15 @@
 package io.concord.cache;
 
-import io.concord.cache.store.Backend.ReadResult;
-import java.util.concurrent.TimeUnit;
-import io.concord.cache.store.Backend.LoadOwner;
-import io.concord.cache.store.Backend.FillResult;
 import io.concord.cache.store.Backend.EntrySlot;
+import io.concord.cache.store.Backend.FillResult;
+import io.concord.cache.store.Backend.LoadOwner;
+import io.concord.cache.store.Backend.ReadResult;
 import io.concord.cache.store.Stages;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+
 /** One call's claim to load a key for all instances. The read itself asks for it. Claims are not renewed, and a change of the key ends them. */
 final class Claim {
     static final long NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -39,8 +40,11 @@ final class Claim {
             return CompletableFuture.completedFuture(noted(state.skip(slot)));
         }
         var granted = new CompletableFuture<Boolean>();
-        var asked = state.read(slot, () -> (hasWaited() ? slot.claimAgain(id, MILLIS) : slot.claim(id, MILLIS))
-                .whenComplete((answer, failure) -> granted.complete(failure == null && answer.loadOwner() == LoadOwner.THIS_CALLER)));
+        var asked = state.read(
+                slot,
+                () -> (hasWaited() ? slot.claimAgain(id, MILLIS) : slot.claim(id, MILLIS))
+                        .whenComplete((answer, failure) ->
+                                granted.complete(failure == null && answer.loadOwner() == LoadOwner.THIS_CALLER)));
         granted.thenAcceptBoth(asked, (isGranted, used) -> {
             if (isGranted && used.loadOwner() != LoadOwner.THIS_CALLER) {
                 slot.release(id);

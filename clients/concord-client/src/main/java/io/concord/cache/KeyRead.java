@@ -1,17 +1,17 @@
 package io.concord.cache;
 
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.CompletableFuture;
-import io.concord.jcache.api.UnavailableException;
-import io.concord.cache.store.Backend.EntrySlot;
-import java.util.Optional;
-import io.concord.cache.store.Backend.LoadOwner;
-import io.concord.cache.store.Backend;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 import io.concord.cache.RunningLoads.Load;
 import io.concord.cache.RunningLoads.Loaded;
+import io.concord.cache.store.Backend;
+import io.concord.cache.store.Backend.EntrySlot;
+import io.concord.cache.store.Backend.LoadOwner;
+import io.concord.jcache.api.UnavailableException;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** One call's read of one key. After a miss, it decides whether the call loads or waits. Its steps run one after the other. */
 final class KeyRead {
@@ -24,7 +24,8 @@ final class KeyRead {
     /** After two loads that have left no entry, the value is probably too large. Its callers then do not wait for each other. */
     private static final int JOINS_MAX = 2;
 
-    private static final CompletionStage<Optional<Object>> NO_VALUE = CompletableFuture.completedFuture(Optional.empty());
+    private static final CompletionStage<Optional<Object>> NO_VALUE =
+            CompletableFuture.completedFuture(Optional.empty());
     private static final Wait READ_AGAIN = new Wait(() -> NO_VALUE);
 
     final EntrySlot slot;
@@ -97,7 +98,10 @@ final class KeyRead {
         return switch (waiting) {
             case NEVER -> false;
             case FOR_ONE_KEY -> true;
-            case IN_BULK -> (owner == LoadOwner.OTHER_CALLER || owner == LoadOwner.EACH_INSTANCE) && joins < JOINS_MAX && !isRecursive();
+            case IN_BULK ->
+                (owner == LoadOwner.OTHER_CALLER || owner == LoadOwner.EACH_INSTANCE)
+                        && joins < JOINS_MAX
+                        && !isRecursive();
         };
     }
 
@@ -110,7 +114,10 @@ final class KeyRead {
         if (owner == LoadOwner.OTHER_CALLER && (claim.isWorthWaiting() || (isBulk && !claim.hasWaited()))) {
             return new Wait(() -> claim.pause().thenCompose(over -> NO_VALUE));
         }
-        if ((owner == LoadOwner.UNDECIDED || owner == LoadOwner.OTHER_CALLER) && !isBulk && !askedAgain && running.clock.get() != beganAt) {
+        if ((owner == LoadOwner.UNDECIDED || owner == LoadOwner.OTHER_CALLER)
+                && !isBulk
+                && !askedAgain
+                && running.clock.get() != beganAt) {
             // A load of this instance may have ended since the read.
             askedAgain = true;
             return READ_AGAIN;

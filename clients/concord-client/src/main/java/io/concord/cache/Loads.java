@@ -1,28 +1,28 @@
 package io.concord.cache;
 
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.CompletableFuture;
-import io.concord.cache.operation.Pipeline;
-import io.concord.cache.store.Backend.EntrySlot;
-import io.concord.cache.store.Stages;
-import java.util.Optional;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
-import java.util.Collection;
-import io.concord.cache.store.Backend.LoadOwner;
-import java.util.stream.Collectors;
-import io.concord.cache.store.CallerThread;
-import io.concord.cache.store.Backend;
-import io.concord.jcache.api.CallContext;
-import java.util.function.Supplier;
-import java.util.Map;
-import io.concord.spi.Failures;
-import org.jspecify.annotations.Nullable;
-import java.util.LinkedHashSet;
-import java.util.concurrent.Executor;
-import java.util.List;
 import io.concord.cache.RunningLoads.Load;
 import io.concord.cache.RunningLoads.Loaded;
+import io.concord.cache.operation.Pipeline;
+import io.concord.cache.store.Backend;
+import io.concord.cache.store.Backend.EntrySlot;
+import io.concord.cache.store.Backend.LoadOwner;
+import io.concord.cache.store.CallerThread;
+import io.concord.cache.store.Stages;
+import io.concord.jcache.api.CallContext;
+import io.concord.spi.Failures;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the single and bulk loads of one cache, so that one caller loads a missing value for all. For shared values, a {@link Claim} chooses
@@ -63,7 +63,8 @@ final class Loads {
                     ? CompletableFuture.completedFuture(value)
                     : Stages.DONE
                             .thenComposeAsync(now -> loader.get(), slot.caller())
-                            .thenCompose(loaded -> origin.awaitedFill(slot, loaded, stamp).thenApply(kept -> loaded));
+                            .thenCompose(loaded ->
+                                    origin.awaitedFill(slot, loaded, stamp).thenApply(kept -> loaded));
         });
     }
 
@@ -100,7 +101,9 @@ final class Loads {
         var all = slots.entrySet().stream()
                 .map(slot -> new Wanted<>(slot.getKey(), new KeyRead(running, origin, slot.getValue(), waiting)))
                 .toList();
-        var read = Pipeline.each(all, Wanted::read).thenRun(() -> call.misses().accept(open(all).size())).toCompletableFuture();
+        var read = Pipeline.each(all, Wanted::read)
+                .thenRun(() -> call.misses().accept(open(all).size()))
+                .toCompletableFuture();
         // Local values then load also on an interrupted thread.
         Executor where = read.isDone() && call.caller() instanceof CallerThread ? Runnable::run : call.caller();
         return read.thenComposeAsync(done -> resolve(open(all), call), where)
@@ -139,18 +142,24 @@ final class Loads {
         var loaded = loads.isEmpty() ? Stages.DONE : loadAll(loads, call);
         return waits.isEmpty()
                 ? loaded
-                : loaded.thenCompose(done -> Stages.all(waits.entrySet(), wait -> wait.getKey().await(wait.getValue())))
+                : loaded.thenCompose(done -> Stages.all(
+                                waits.entrySet(), wait -> wait.getKey().await(wait.getValue())))
                         .thenCompose(over -> Pipeline.each(open(missing), Wanted::read))
                         .whenCompleteAsync((read, failure) -> {}, call.caller())
                         .thenComposeAsync(read -> resolve(open(missing), call), call.caller());
     }
 
     private <K, V> CompletionStage<Boolean> loadAll(Map<Wanted<K>, Load> loads, BulkRead<K, V> call) {
-        var keys = loads.keySet().stream().map(wanted -> wanted.key).collect(Collectors.toCollection(LinkedHashSet::new));
-        var values = Stages.DONE.thenApply(now -> inBulkLoader(() -> call.loader().apply(keys)));
+        var keys =
+                loads.keySet().stream().map(wanted -> wanted.key).collect(Collectors.toCollection(LinkedHashSet::new));
+        var values =
+                Stages.DONE.thenApply(now -> inBulkLoader(() -> call.loader().apply(keys)));
         // The failure for several keys, or by an interrupt, says nothing about another caller's key.
-        boolean sharesFailure = values.isCompletedExceptionally() && loads.size() == 1 && !Thread.currentThread().isInterrupted();
-        return values.thenCompose(all -> Pipeline.each(loads.entrySet(), load -> load.getKey().fill(load.getValue(), all.get(load.getKey().key))))
+        boolean sharesFailure = values.isCompletedExceptionally()
+                && loads.size() == 1
+                && !Thread.currentThread().isInterrupted();
+        return values.thenCompose(all -> Pipeline.each(
+                        loads.entrySet(), load -> load.getKey().fill(load.getValue(), all.get(load.getKey().key))))
                 .whenComplete((filled, failure) -> {
                     release(loads.keySet());
                     loads.forEach((wanted, load) -> end(wanted, load, sharesFailure ? failure : null));
@@ -189,7 +198,9 @@ final class Loads {
         final K key;
         final KeyRead read;
         LoadOwner owner = LoadOwner.UNDECIDED;
+
         @Nullable Object value;
+
         boolean isDone;
 
         Wanted(K key, KeyRead read) {
@@ -216,10 +227,13 @@ final class Loads {
         }
 
         CompletionStage<Boolean> await(KeyRead.Wait wait) {
-            return wait.value().get().thenApply(shared -> found(shared.orElse(null))).exceptionallyCompose(failure -> {
-                isDone = Failures.cause(failure) instanceof NoValue;
-                return isDone ? Stages.DONE : CompletableFuture.failedFuture(failure);
-            });
+            return wait.value()
+                    .get()
+                    .thenApply(shared -> found(shared.orElse(null)))
+                    .exceptionallyCompose(failure -> {
+                        isDone = Failures.cause(failure) instanceof NoValue;
+                        return isDone ? Stages.DONE : CompletableFuture.failedFuture(failure);
+                    });
         }
     }
 
@@ -246,7 +260,9 @@ final class Loads {
                 }
             };
             return asked.thenComposeAsync(
-                    answer -> answer.value() != null ? CompletableFuture.completedFuture(answer.value()) : missed(answer.loadOwner()),
+                    answer -> answer.value() != null
+                            ? CompletableFuture.completedFuture(answer.value())
+                            : missed(answer.loadOwner()),
                     next);
         }
 
@@ -257,7 +273,10 @@ final class Loads {
             }
             var next = read.afterMiss(owner);
             return next instanceof KeyRead.Wait wait
-                    ? wait.value().get().thenCompose(value -> value.isPresent() ? CompletableFuture.completedFuture(value.get()) : ask())
+                    ? wait.value()
+                            .get()
+                            .thenCompose(
+                                    value -> value.isPresent() ? CompletableFuture.completedFuture(value.get()) : ask())
                     : run(((KeyRead.Run) next).load());
         }
 

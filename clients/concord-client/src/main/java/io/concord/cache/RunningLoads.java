@@ -1,13 +1,14 @@
 package io.concord.cache;
 
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CompletableFuture;
 import io.concord.cache.store.Backend;
 import io.concord.cache.store.Scope;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
-import java.util.Set;
+
 /** The loads of one cache that are under way in this instance. Thread-safe. */
 final class RunningLoads {
     /** By {@link io.concord.cache.store.Backend.EntrySlot#identity}. */

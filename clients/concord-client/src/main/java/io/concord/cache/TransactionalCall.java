@@ -30,7 +30,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param hasDirectPuts whether the application makes the puts itself, and not through an annotation
  */
-public record TransactionalCall(WriteOrder cache, CallContext call, boolean hasDirectPuts, DatabaseSession.Source sessions) {
+public record TransactionalCall(
+        WriteOrder cache, CallContext call, boolean hasDirectPuts, DatabaseSession.Source sessions) {
     public TransactionalCall(WriteOrder cache, CallContext call, boolean hasDirectPuts) {
         this(cache, call, hasDirectPuts, DatabaseSession.Source.of(call));
     }

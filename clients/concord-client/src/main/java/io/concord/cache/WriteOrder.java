@@ -1,12 +1,12 @@
 package io.concord.cache;
 
 import io.concord.cache.internal.Availability;
-import io.concord.cache.store.OwnWrites;
 import io.concord.cache.store.Backend;
 import io.concord.cache.store.Backend.EntrySlot;
 import io.concord.cache.store.Backend.FillResult;
 import io.concord.cache.store.Backend.LoadOwner;
 import io.concord.cache.store.Backend.ReadResult;
+import io.concord.cache.store.OwnWrites;
 import io.concord.cache.store.Scope;
 import io.concord.cache.store.Stages;
 import io.concord.jcache.api.ResultPolicy;
@@ -171,8 +171,8 @@ public final class WriteOrder implements OwnWrites {
             if (failure == null || Stages.isOutage(failure)) {
                 unstored.remove(entry);
             } else {
- noteUnstored(entry);
- }
+                noteUnstored(entry);
+            }
             if (failure != null) {
                 notStored(failure);
             }

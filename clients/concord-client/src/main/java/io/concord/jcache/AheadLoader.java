@@ -1,9 +1,9 @@
 package io.concord.jcache;
 
+import io.concord.cache.store.CallerThread;
 import io.concord.jcache.operation.CacheWiring;
 import io.concord.jcache.operation.Call;
 import io.concord.jcache.operation.Preloads;
-import io.concord.cache.store.CallerThread;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;

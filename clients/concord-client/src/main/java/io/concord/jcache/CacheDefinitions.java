@@ -1,12 +1,12 @@
 package io.concord.jcache;
 
-import io.concord.settings.SettingValue;
-import io.concord.settings.CacheSetting;
 import io.concord.cache.setup.TierSizes;
 import io.concord.jcache.api.CachePatterns;
 import io.concord.jcache.foreign.EhcacheFile;
 import io.concord.jcache.foreign.ForeignObject;
 import io.concord.jcache.foreign.ForeignSettings;
+import io.concord.settings.CacheSetting;
+import io.concord.settings.SettingValue;
 import java.lang.System.Logger.Level;
 import java.util.Map;
 import java.util.Optional;
@@ -125,7 +125,9 @@ final class CacheDefinitions {
     /** Returns whether the cache has local values. Warns once if the application has not chosen. */
     private boolean allowsReferences(String name) {
         var sources = environment.sources(name);
-        var values = sources.chosen(CacheSetting.VALUES).or(() -> sources.ofPreset(CacheSetting.VALUES)).map(SettingValue::value);
+        var values = sources.chosen(CacheSetting.VALUES)
+                .or(() -> sources.ofPreset(CacheSetting.VALUES))
+                .map(SettingValue::value);
         if (values.isEmpty() && !warnedOfSharing.getAndSet(true)) {
             LOG.log(
                     Level.WARNING,

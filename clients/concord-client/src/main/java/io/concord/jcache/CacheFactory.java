@@ -1,40 +1,40 @@
 package io.concord.jcache;
 
 import io.concord.cache.internal.DirectMisses;
-import io.concord.cache.operation.CacheEntries;
-import javax.cache.expiry.ExpiryPolicy;
-import io.concord.cache.setup.SetupResolver;
-import java.util.Objects;
-import io.concord.settings.CacheSetting;
-import javax.cache.expiry.EternalExpiryPolicy;
-import io.concord.settings.SettingSource;
-import io.concord.cache.setup.CacheSources;
-import java.util.Optional;
 import io.concord.cache.near.Borrower;
 import io.concord.cache.near.NearCache;
 import io.concord.cache.near.NearLimits;
 import io.concord.cache.operation.Arguments;
-import io.concord.jcache.operation.CacheWiring;
+import io.concord.cache.operation.CacheEntries;
 import io.concord.cache.operation.EntryStore;
-import io.concord.jcache.operation.KeyLanes;
 import io.concord.cache.operation.NamespaceOpening;
 import io.concord.cache.operation.NearReads;
-import io.concord.jcache.operation.OperationState;
-import io.concord.jcache.operation.ReadThrough;
-import io.concord.jcache.operation.WriteThrough;
 import io.concord.cache.setup.CacheSetup;
+import io.concord.cache.setup.CacheSources;
+import io.concord.cache.setup.SetupResolver;
 import io.concord.core.model.InvalidValueException;
 import io.concord.core.model.Namespace;
 import io.concord.jcache.api.ConcordCache;
 import io.concord.jcache.event.CacheListeners;
 import io.concord.jcache.event.EventSource;
+import io.concord.jcache.operation.CacheWiring;
+import io.concord.jcache.operation.KeyLanes;
+import io.concord.jcache.operation.OperationState;
+import io.concord.jcache.operation.ReadThrough;
+import io.concord.jcache.operation.WriteThrough;
+import io.concord.settings.CacheSetting;
+import io.concord.settings.SettingSource;
 import io.concord.transport.SharedWatch;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import javax.cache.CacheException;
 import javax.cache.configuration.CompleteConfiguration;
 import javax.cache.configuration.Factory;
+import javax.cache.expiry.EternalExpiryPolicy;
+import javax.cache.expiry.ExpiryPolicy;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the caches of one manager. */
@@ -47,7 +47,8 @@ record CacheFactory(
      * @throws IllegalArgumentException if the name or the configuration is invalid
      * @throws UnsupportedOperationException if the configuration requires storage by reference, and no setting allows that
      */
-    <K, V> ClusteredCache<K, V> make(String name, CacheDefinitions.Definition<K, V> definition, Consumer<ConcordCache<?, ?>> configurer) {
+    <K, V> ClusteredCache<K, V> make(
+            String name, CacheDefinitions.Definition<K, V> definition, Consumer<ConcordCache<?, ?>> configurer) {
         var namespace = namespace(name);
         var configuration = new LiveConfiguration<>(definition.configuration());
         var complete = configuration.copy();
@@ -60,7 +61,8 @@ record CacheFactory(
         var writer = new WriteThrough<K, V>(
                 complete.isWriteThrough() ? made(complete.getCacheWriterFactory()) : null, lanes);
         var policy = Objects.requireNonNull(complete.getExpiryPolicyFactory().create(), "expiry policy");
-        var settings = new SetupResolver(sources(name, complete, policy).withTiers(definition.size()), environment.near());
+        var settings =
+                new SetupResolver(sources(name, complete, policy).withTiers(definition.size()), environment.near());
         var setup = settings.ofSharedValues();
         var watch = new SharedWatch(observer -> environment.connection().watch(namespace, observer), threads.timer());
         var store = store(namespace, configuration, setup, near(namespace, setup, watch));
@@ -73,8 +75,8 @@ record CacheFactory(
                 listeners::delivered,
                 environment.timeout(),
                 new DirectMisses());
- var wiring = new CacheWiring<>(entries, loader, writer, lanes, new OperationState());
-        
+        var wiring = new CacheWiring<>(entries, loader, writer, lanes, new OperationState());
+
         var ahead = new AheadLoader<>(wiring, threads.loads(), threads.steps());
         var cache = new ClusteredCache<>(
                 manager,
@@ -108,8 +110,11 @@ record CacheFactory(
 
     /** A configuration without a policy has the standard factory of the eternal one. The client's time to live overrides any eternal policy. */
     private CacheSources sources(String name, CompleteConfiguration<?, ?> configuration, ExpiryPolicy policy) {
-        var sources = environment.sources(name)
-                .with(SettingSource.CREATOR, layer -> layer.with(CacheSetting.STORE_BY_VALUE, Optional.of(configuration.isStoreByValue())));
+        var sources = environment
+                .sources(name)
+                .with(
+                        SettingSource.CREATOR,
+                        layer -> layer.with(CacheSetting.STORE_BY_VALUE, Optional.of(configuration.isStoreByValue())));
         boolean hasNoPolicy = policy instanceof EternalExpiryPolicy
                 && (EternalExpiryPolicy.factoryOf().equals(configuration.getExpiryPolicyFactory())
                         || sources.chosen(CacheSetting.TIME_TO_LIVE).isPresent());
@@ -126,7 +131,7 @@ record CacheFactory(
         try {
             configurer.accept(cache);
             open.settings().checkExpiry();
-boolean isLocal = open.settings().storesByReference();
+            boolean isLocal = open.settings().storesByReference();
             open.configuration().storeByValue(!isLocal);
             if (isLocal
                     && configuration

@@ -1,10 +1,10 @@
 package io.concord.jcache;
 
 import io.concord.cache.operation.EntryStore;
-import io.concord.jcache.operation.PlainEntry;
-import io.concord.jcache.operation.Reads;
 import io.concord.core.model.Key;
 import io.concord.core.model.KeyRange;
+import io.concord.jcache.operation.PlainEntry;
+import io.concord.jcache.operation.Reads;
 import java.util.ArrayDeque;
 import java.util.Iterator;
 import java.util.NoSuchElementException;

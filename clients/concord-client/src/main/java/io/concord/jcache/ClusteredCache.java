@@ -1,23 +1,14 @@
 package io.concord.jcache;
 
-import io.concord.jcache.operation.JCacheIntegration;
-import io.concord.jcache.operation.ReadThroughPolicy;
-import io.concord.jcache.api.EffectiveSetting;
-import io.concord.settings.SettingLayer;
-import io.concord.cache.internal.FrameworkSettings;
-import io.concord.settings.CacheSetting;
 import io.concord.cache.CacheEngine;
-import io.concord.jcache.operation.Call;
-import io.concord.jcache.operation.Conditions;
+import io.concord.cache.internal.FrameworkSettings;
 import io.concord.cache.operation.EntryState;
-import io.concord.jcache.operation.Reads;
-import io.concord.jcache.operation.Removals;
-import io.concord.jcache.operation.Writes;
 import io.concord.cache.statistics.Reporter;
 import io.concord.core.model.KeyRange;
 import io.concord.core.model.Tags;
 import io.concord.jcache.api.CachedResults;
 import io.concord.jcache.api.ConcordCache;
+import io.concord.jcache.api.EffectiveSetting;
 import io.concord.jcache.api.Eviction;
 import io.concord.jcache.api.NearCacheStatistics;
 import io.concord.jcache.api.OnUnavailable;
@@ -26,7 +17,16 @@ import io.concord.jcache.api.ResultPolicy;
 import io.concord.jcache.api.Values;
 import io.concord.jcache.api.VersionedValue;
 import io.concord.jcache.event.CacheListeners;
+import io.concord.jcache.operation.Call;
+import io.concord.jcache.operation.Conditions;
+import io.concord.jcache.operation.JCacheIntegration;
+import io.concord.jcache.operation.ReadThroughPolicy;
+import io.concord.jcache.operation.Reads;
+import io.concord.jcache.operation.Removals;
+import io.concord.jcache.operation.Writes;
 import io.concord.jcache.processor.Invocations;
+import io.concord.settings.CacheSetting;
+import io.concord.settings.SettingLayer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -50,10 +50,18 @@ sealed class ClusteredCache<K, V> extends SynchronousCache<K, V> implements Conc
         super(open);
         this.manager = manager;
         this.engine = new CacheEngine(
-                this, open.wiring().entries(), open.settings(), manager.localCaches, manager.evictionRetries, manager.waits);
+                this,
+                open.wiring().entries(),
+                open.settings(),
+                manager.localCaches,
+                manager.evictionRetries,
+                manager.waits);
         var wiring = open.wiring();
         if (wiring.readsThrough()) {
-            wiring.state().loadWith(engine.entryLoads(new ReadThroughPolicy(wiring.store().namespace()), JCacheIntegration.of(wiring.withoutIntegration(), open.steps())));
+            wiring.state()
+                    .loadWith(engine.entryLoads(
+                            new ReadThroughPolicy(wiring.store().namespace()),
+                            JCacheIntegration.of(wiring.withoutIntegration(), open.steps())));
         }
     }
 

@@ -1,9 +1,8 @@
 package io.concord.jcache;
 
-import io.concord.cache.internal.FrameworkSettings;
-import io.concord.settings.CacheSetting;
 import io.concord.cache.EvictionRetries;
 import io.concord.cache.internal.Availability;
+import io.concord.cache.internal.FrameworkSettings;
 import io.concord.cache.internal.OutageSource;
 import io.concord.cache.local.LocalConnection;
 import io.concord.cache.near.Borrower;
@@ -23,6 +22,7 @@ import io.concord.jcache.api.ConcordCache;
 import io.concord.jcache.api.ConcordCaches;
 import io.concord.jcache.api.Outage;
 import io.concord.jcache.api.RefusedException;
+import io.concord.settings.CacheSetting;
 import io.concord.spi.EmbeddedLink;
 import io.concord.spi.Failures;
 import io.concord.spi.Suspendable;

@@ -1,12 +1,12 @@
 package io.concord.jcache;
 
-import io.concord.jcache.operation.Call;
 import io.concord.jcache.api.Eviction;
 import io.concord.jcache.event.CacheListeners;
 import io.concord.jcache.local.LocalInvocations;
 import io.concord.jcache.local.LocalParts;
 import io.concord.jcache.local.LocalReads;
 import io.concord.jcache.local.LocalWrites;
+import io.concord.jcache.operation.Call;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -1,9 +1,7 @@
 package io.concord.jcache;
 
-import io.concord.settings.SettingLayer;
-import io.concord.cache.setup.CacheSources;
-import io.concord.settings.SettingSource;
 import io.concord.cache.operation.Exceptions;
+import io.concord.cache.setup.CacheSources;
 import io.concord.cache.setup.SetupResolver;
 import io.concord.cache.statistics.Reporter;
 import io.concord.jcache.api.InvalidSettingsException;
@@ -15,6 +13,8 @@ import io.concord.settings.CacheOptions;
 import io.concord.settings.ClientSettings;
 import io.concord.settings.IllegalSettingsException;
 import io.concord.settings.NearSettings;
+import io.concord.settings.SettingLayer;
+import io.concord.settings.SettingSource;
 import io.concord.transport.HttpStoreConnection;
 import io.concord.transport.StoreConnection;
 import java.time.Duration;
@@ -100,6 +100,7 @@ record ManagerEnvironment(
 
     /** Throws if a cache with these settings of a framework could not open. */
     void checkDefaults(Map<String, String> settings) {
-        new SetupResolver(sources("*").with(SettingSource.FRAMEWORK, none -> SettingLayer.ofFramework(settings)), near).checkExpiry();
+        new SetupResolver(sources("*").with(SettingSource.FRAMEWORK, none -> SettingLayer.ofFramework(settings)), near)
+                .checkExpiry();
     }
 }

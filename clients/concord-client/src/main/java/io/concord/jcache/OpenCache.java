@@ -1,8 +1,8 @@
 package io.concord.jcache;
 
-import io.concord.jcache.operation.CacheWiring;
 import io.concord.cache.operation.NearReads;
 import io.concord.cache.setup.SetupResolver;
+import io.concord.jcache.operation.CacheWiring;
 import java.util.concurrent.Executor;
 
 /**

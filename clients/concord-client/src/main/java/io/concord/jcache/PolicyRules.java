@@ -1,20 +1,20 @@
 package io.concord.jcache;
 
-import java.util.function.Supplier;
-import java.time.Duration;
-import java.util.Set;
-import java.util.Optional;
-import org.jspecify.annotations.Nullable;
-import io.concord.settings.SettingType;
 import io.concord.cache.setup.ExpiryRules;
+import io.concord.core.model.Expiry;
 import io.concord.jcache.foreign.TwoTimes;
+import io.concord.settings.SettingType;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
 import javax.cache.expiry.AccessedExpiryPolicy;
 import javax.cache.expiry.CreatedExpiryPolicy;
 import javax.cache.expiry.EternalExpiryPolicy;
+import javax.cache.expiry.ExpiryPolicy;
 import javax.cache.expiry.ModifiedExpiryPolicy;
 import javax.cache.expiry.TouchedExpiryPolicy;
-import javax.cache.expiry.ExpiryPolicy;
-import io.concord.core.model.Expiry;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Translates an expiry policy (JSR-107 §7) for the engine. If the policy throws, a new entry never expires, and an existing one keeps its
@@ -40,7 +40,10 @@ record PolicyRules(ExpiryPolicy policy, boolean isFixed) implements ExpiryRules 
         }
         var time = Optional.ofNullable(policy.getExpiryForCreation()).map(PolicyRules::converted);
         boolean isFixed = !time.equals(Optional.of(Duration.ZERO));
-        if (time.isEmpty() || !isFixed || policy instanceof CreatedExpiryPolicy || policy instanceof AccessedExpiryPolicy) {
+        if (time.isEmpty()
+                || !isFixed
+                || policy instanceof CreatedExpiryPolicy
+                || policy instanceof AccessedExpiryPolicy) {
             return new PolicyRules(policy, isFixed);
         }
         return policy instanceof TouchedExpiryPolicy ? Times.toIdle(time.get()) : Times.toLive(time.get());
@@ -75,7 +78,9 @@ record PolicyRules(ExpiryPolicy policy, boolean isFixed) implements ExpiryRules 
     }
 
     private static Duration converted(javax.cache.expiry.Duration time) {
-        return time.isEternal() ? SettingType.NEVER : Duration.ofMillis(time.getTimeUnit().toMillis(time.getDurationAmount()));
+        return time.isEternal()
+                ? SettingType.NEVER
+                : Duration.ofMillis(time.getTimeUnit().toMillis(time.getDurationAmount()));
     }
 
     @Override

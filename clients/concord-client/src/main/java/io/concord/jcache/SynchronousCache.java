@@ -1,13 +1,13 @@
 package io.concord.jcache;
 
+import io.concord.cache.store.CallerThread;
+import io.concord.core.model.KeyRange;
+import io.concord.core.model.Tags;
 import io.concord.jcache.operation.Call;
 import io.concord.jcache.operation.Conditions;
 import io.concord.jcache.operation.Reads;
 import io.concord.jcache.operation.Removals;
 import io.concord.jcache.operation.Writes;
-import io.concord.cache.store.CallerThread;
-import io.concord.core.model.KeyRange;
-import io.concord.core.model.Tags;
 import io.concord.jcache.processor.Invocations;
 import java.util.Iterator;
 import java.util.List;

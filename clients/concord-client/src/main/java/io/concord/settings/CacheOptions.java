@@ -1,12 +1,13 @@
 package io.concord.settings;
 
-import java.util.Optional;
-import java.util.function.Function;
-import java.util.Map;
 import io.concord.core.model.Namespace;
 import java.util.HashMap;
-import java.util.function.Consumer;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
 /**
  * The client's settings for its caches. The keys of the maps are names or patterns of caches.
  *
@@ -51,17 +52,24 @@ public record CacheOptions(Layers ofClient, Layers ofStarter, boolean reopens, S
         var all = SettingLayer.EMPTY;
         var byName = new HashMap<String, SettingLayer>();
         for (var setting : CacheSetting.all()) {
-            all = all.with(ofAll.apply(setting).map(found -> parsed(setting, found, problems)).orElse(SettingLayer.EMPTY));
-            ofCaches.apply(setting).forEach((cache, found) -> byName.merge(cache, parsed(setting, found, problems), SettingLayer::with));
+            all = all.with(ofAll.apply(setting)
+                    .map(found -> parsed(setting, found, problems))
+                    .orElse(SettingLayer.EMPTY));
+            ofCaches.apply(setting)
+                    .forEach((cache, found) ->
+                            byName.merge(cache, parsed(setting, found, problems), SettingLayer::with));
         }
         return new Layers(all, Map.copyOf(byName));
     }
 
     private static SettingLayer parsed(CacheSetting<?> setting, SettingSources.Found found, Consumer<String> problems) {
-        return SettingLayer.EMPTY.withText(setting, found.value().toString(), found.key()).orElseGet(() -> {
-            problems.accept(found.place() + " is '" + found.value() + "'; " + setting.type().rule());
-            return SettingLayer.EMPTY;
-        });
+        return SettingLayer.EMPTY
+                .withText(setting, found.value().toString(), found.key())
+                .orElseGet(() -> {
+                    problems.accept(found.place() + " is '" + found.value() + "'; "
+                            + setting.type().rule());
+                    return SettingLayer.EMPTY;
+                });
     }
 
     /** Returns whether all caches have {@code preset=local}. */
@@ -81,7 +89,9 @@ public record CacheOptions(Layers ofClient, Layers ofStarter, boolean reopens, S
 
     /** Returns the values that single caches have. */
     public <T> List<T> ofAnyCache(CacheSetting<T> setting) {
-        return ofClient.ofCaches().values().stream().flatMap(layer -> layer.get(setting).stream()).toList();
+        return ofClient.ofCaches().values().stream()
+                .flatMap(layer -> layer.get(setting).stream())
+                .toList();
     }
 
     private static String prefix(SettingSources sources) {

@@ -1,12 +1,5 @@
 package io.concord.settings;
 
-import java.time.Duration;
-import java.util.List;
-import java.util.Optional;
-import java.util.ArrayList;
-import java.util.Map;
-import java.util.HashMap;
-import java.util.Collections;
 import static io.concord.settings.SettingSource.ALL_CACHES;
 import static io.concord.settings.SettingSource.BY_NAME;
 import static io.concord.settings.SettingSource.CREATOR;
@@ -20,6 +13,14 @@ import static io.concord.settings.SettingType.NEVER;
 import static io.concord.settings.SettingType.TIME;
 import static io.concord.settings.SettingType.words;
 
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
 /**
  * A setting of caches. Its constant is enough for the client's keys, Spring's settings and the effective settings of a cache. Tests
  * compare the constants with the manual and with Spring Boot's metadata.
@@ -30,39 +31,71 @@ public final class CacheSetting<T> {
 
     private static final List<CacheSetting<?>> ALL = new ArrayList<>();
 
-    public static final CacheSetting<String> PRESET = declare("preset", words(LOCAL, "none"), "none", List.of(ALL_CACHES)).help("`local`: the recommended settings for caches, which every single setting overrides; `none` (default): the defaults of this table");
+    public static final CacheSetting<String> PRESET = declare(
+                    "preset", words(LOCAL, "none"), "none", List.of(ALL_CACHES))
+            .help(
+                    "`local`: the recommended settings for caches, which every single setting overrides; `none` (default): the defaults of this table");
 
-    public static final CacheSetting<Boolean> ENABLE_STATISTICS = declare("enable-statistics", FLAG, false, List.of(ALL_CACHES)).preset(LOCAL, true).help("`true` (default with the preset): all caches count hits and misses; `false` (default otherwise): the configuration of each cache decides");
+    public static final CacheSetting<Boolean> ENABLE_STATISTICS = declare(
+                    "enable-statistics", FLAG, false, List.of(ALL_CACHES))
+            .preset(LOCAL, true)
+            .help(
+                    "`true` (default with the preset): all caches count hits and misses; `false` (default otherwise): the configuration of each cache decides");
 
-    public static final CacheSetting<String> VALUES = declare("values", words(SHARED, LOCAL), SHARED, USUAL).preset(LOCAL, LOCAL).help("where cached methods and Hibernate keep their results: in the cluster (`shared`, the default), or in each instance (`local`)");
+    public static final CacheSetting<String> VALUES = declare("values", words(SHARED, LOCAL), SHARED, USUAL)
+            .preset(LOCAL, LOCAL)
+            .help(
+                    "where cached methods and Hibernate keep their results: in the cluster (`shared`, the default), or in each instance (`local`)");
 
-    public static final CacheSetting<String> ON_UNAVAILABLE = declare("on-unavailable", words("fail", "rollback", "miss", "stale"), "fail", USUAL).ifLocal("miss").preset(LOCAL, "miss").help("what cached methods and Hibernate do in an outage: `fail` (default if shared), run the method (`miss`, default if local), run it but refuse changes (`rollback`), or answer from memory (`stale`)");
+    public static final CacheSetting<String> ON_UNAVAILABLE = declare(
+                    "on-unavailable", words("fail", "rollback", "miss", "stale"), "fail", USUAL)
+            .ifLocal("miss")
+            .preset(LOCAL, "miss")
+            .help(
+                    "what cached methods and Hibernate do in an outage: `fail` (default if shared), run the method (`miss`, default if local), run it but refuse changes (`rollback`), or answer from memory (`stale`)");
 
-    public static final CacheSetting<Duration> STALE_MAX_AGE = declare("stale-max-age", TIME, NEVER, USUAL).help("how long `stale` uses a value after it was last known to be current, such as `5s`; by default without a limit");
+    public static final CacheSetting<Duration> STALE_MAX_AGE = declare("stale-max-age", TIME, NEVER, USUAL)
+            .help(
+                    "how long `stale` uses a value after it was last known to be current, such as `5s`; by default without a limit");
 
-    public static final CacheSetting<String> PUT_AFTER_MISS = declare("put-after-miss", words("change", "load"), "change", USUAL).help("whether a direct `put` that follows a miss of a local value may be a `change` (default), or is always a `load`");
+    public static final CacheSetting<String> PUT_AFTER_MISS = declare(
+                    "put-after-miss", words("change", "load"), "change", USUAL)
+            .help(
+                    "whether a direct `put` that follows a miss of a local value may be a `change` (default), or is always a `load`");
 
-    public static final CacheSetting<String> CONTENTS = declare("contents", words("visible", "private"), "visible", USUAL).preset(LOCAL, "private").help("whether callers that may read a cache can look at its local keys and values: `visible` (default) or `private`");
+    public static final CacheSetting<String> CONTENTS = declare(
+                    "contents", words("visible", "private"), "visible", USUAL)
+            .preset(LOCAL, "private")
+            .help(
+                    "whether callers that may read a cache can look at its local keys and values: `visible` (default) or `private`");
 
-    public static final CacheSetting<NearSettings.Mode> NEAR_CACHE = declare("near-cache", SettingType.oneOf(NearSettings.Mode.class, List.of(NearSettings.Mode.values())), NearSettings.Mode.OFF, USUAL).help("what `get` may read from the client's memory: nothing (`off`, the default), values that the "
+    public static final CacheSetting<NearSettings.Mode> NEAR_CACHE = declare(
+                    "near-cache",
+                    SettingType.oneOf(NearSettings.Mode.class, List.of(NearSettings.Mode.values())),
+                    NearSettings.Mode.OFF,
+                    USUAL)
+            .help("what `get` may read from the client's memory: nothing (`off`, the default), values that the "
                     + "cluster confirms as unchanged (`validated`: linearizable, saves bytes), values of "
                     + "limited age (`bounded`: saves requests), or values that the cluster recalls before they "
                     + "change (`coherent`: linearizable, saves requests)");
 
     public static final CacheSetting<Boolean> SHARE_VALUES = declare("share-values", FLAG, false, BY_NAME);
 
-    public static final CacheSetting<Duration> TIME_TO_LIVE = declare("time-to-live", TIME, NEVER, OF_EXPIRY).preset(LOCAL, Duration.ofHours(1));
+    public static final CacheSetting<Duration> TIME_TO_LIVE =
+            declare("time-to-live", TIME, NEVER, OF_EXPIRY).preset(LOCAL, Duration.ofHours(1));
 
     public static final CacheSetting<Duration> TIME_TO_IDLE = declare("time-to-idle", TIME, NEVER, OF_EXPIRY);
 
-    public static final CacheSetting<Boolean> EVICTABLE = declare("evictable", FLAG, false, BY_NAME).ifLocal(true);
+    public static final CacheSetting<Boolean> EVICTABLE =
+            declare("evictable", FLAG, false, BY_NAME).ifLocal(true);
 
     /** For local values, 0 stands for {@link ClientKey#NEAR_CACHE_ENTRIES_MAX}. */
     public static final CacheSetting<Long> MAX_ENTRIES = declare("max-entries", COUNT, 0L, BY_NAME);
 
     public static final CacheSetting<Long> MAX_SIZE = declare("max-size", BYTES, 0L, BY_NAME);
 
-    public static final CacheSetting<Boolean> STORE_BY_VALUE = declare("store-by-value", FLAG, true, List.of(ONE_CACHE, CREATOR));
+    public static final CacheSetting<Boolean> STORE_BY_VALUE =
+            declare("store-by-value", FLAG, true, List.of(ONE_CACHE, CREATOR));
 
     private final String name;
     private final SettingType<T> type;
@@ -82,7 +115,8 @@ public final class CacheSetting<T> {
         this.sources = sources;
     }
 
-    private static <T> CacheSetting<T> declare(String name, SettingType<T> type, T standard, List<SettingSource> sources) {
+    private static <T> CacheSetting<T> declare(
+            String name, SettingType<T> type, T standard, List<SettingSource> sources) {
         var setting = new CacheSetting<>(name, type, standard, sources);
         ALL.add(setting);
         return setting;
@@ -136,7 +170,9 @@ public final class CacheSetting<T> {
     }
 
     Optional<ClientKey> keyOfAll() {
-        return sources.contains(ALL_CACHES) ? Optional.of(new ClientKey("concord.client." + name, help)) : Optional.empty();
+        return sources.contains(ALL_CACHES)
+                ? Optional.of(new ClientKey("concord.client." + name, help))
+                : Optional.empty();
     }
 
     @Override

@@ -29,11 +29,14 @@ public final class ClientKey {
     public static final ClientKey OAUTH_TOKEN_URI = declare(
             "concord.client.oauth.token-uri",
             "token endpoint of the identity provider; the client then gets its token by [client credentials](#client-credentials)");
-    public static final ClientKey OAUTH_CLIENT_ID = declare("concord.client.oauth.client-id", "id of the application at the provider");
-    public static final ClientKey OAUTH_CLIENT_SECRET = declare("concord.client.oauth.client-secret", "secret of the application");
+    public static final ClientKey OAUTH_CLIENT_ID =
+            declare("concord.client.oauth.client-id", "id of the application at the provider");
+    public static final ClientKey OAUTH_CLIENT_SECRET =
+            declare("concord.client.oauth.client-secret", "secret of the application");
     public static final ClientKey OAUTH_CLIENT_SECRET_FILE = declare(
             "concord.client.oauth.client-secret-file", "file with the secret; the client reads it for each new token");
-    public static final ClientKey OAUTH_SCOPE = declare("concord.client.oauth.scope", "scopes to request, separated by blanks or commas");
+    public static final ClientKey OAUTH_SCOPE =
+            declare("concord.client.oauth.scope", "scopes to request, separated by blanks or commas");
     public static final ClientKey OAUTH_AUDIENCE = declare(
             "concord.client.oauth.audience", "the parameter `audience` of the request, which some providers need");
     public static final ClientKey OAUTH_TRUSTSTORE = declare(
@@ -42,11 +45,16 @@ public final class ClientKey {
     public static final ClientKey TRUSTSTORE = declare(
             "concord.client.tls.truststore",
             "trusted certificates: a PEM file or a key store; default: the certificates that the JDK " + "trusts");
-    public static final ClientKey TRUSTSTORE_TYPE = declare("concord.client.tls.truststore-type", "`PEM`, `PKCS12` or `JKS`; default: from the file name");
-    public static final ClientKey TRUSTSTORE_PASSWORD = declare("concord.client.tls.truststore-password", "password of the truststore");
-    public static final ClientKey KEYSTORE = declare("concord.client.tls.keystore", "key store with the client's own certificate, if the cluster requires one");
-    public static final ClientKey KEYSTORE_TYPE = declare("concord.client.tls.keystore-type", "`PKCS12` or `JKS`; default: from the file name");
-    public static final ClientKey KEYSTORE_PASSWORD = declare("concord.client.tls.keystore-password", "password of the key store and of the key in it");
+    public static final ClientKey TRUSTSTORE_TYPE =
+            declare("concord.client.tls.truststore-type", "`PEM`, `PKCS12` or `JKS`; default: from the file name");
+    public static final ClientKey TRUSTSTORE_PASSWORD =
+            declare("concord.client.tls.truststore-password", "password of the truststore");
+    public static final ClientKey KEYSTORE = declare(
+            "concord.client.tls.keystore", "key store with the client's own certificate, if the cluster requires one");
+    public static final ClientKey KEYSTORE_TYPE =
+            declare("concord.client.tls.keystore-type", "`PKCS12` or `JKS`; default: from the file name");
+    public static final ClientKey KEYSTORE_PASSWORD =
+            declare("concord.client.tls.keystore-password", "password of the key store and of the key in it");
     public static final ClientKey PROXY = declare(
             "concord.client.proxy",
             "HTTP proxy between client and cluster, `host:port`; default: a direct connection, even if "
@@ -232,7 +240,8 @@ public final class ClientKey {
     }
 
     static Stream<ClientKey> all() {
-        return Stream.concat(DECLARED.stream(), CacheSetting.all().stream().flatMap(setting -> setting.keyOfAll().stream()));
+        return Stream.concat(
+                DECLARED.stream(), CacheSetting.all().stream().flatMap(setting -> setting.keyOfAll().stream()));
     }
 
     /** Returns the environment variable of a property as MicroProfile Config names it. */

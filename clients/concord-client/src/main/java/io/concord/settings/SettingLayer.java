@@ -1,8 +1,9 @@
 package io.concord.settings;
 
-import java.util.Map;
 import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
+
 /** The values that one source gives to the settings of a cache. Immutable. */
 public record SettingLayer(Map<CacheSetting<?>, SettingValue<?>> values) {
     public static final SettingLayer EMPTY = new SettingLayer(Map.of());
@@ -19,9 +20,11 @@ public record SettingLayer(Map<CacheSetting<?>, SettingValue<?>> values) {
             var setting = known.stream()
                     .filter(one -> one.name().equals(text.getKey()))
                     .findFirst()
-                    .orElseThrow(() -> new IllegalArgumentException("'" + text.getKey() + "' is not a setting of a cache; use one of " + known));
+                    .orElseThrow(() -> new IllegalArgumentException(
+                            "'" + text.getKey() + "' is not a setting of a cache; use one of " + known));
             layer = layer.withText(setting, text.getValue().strip(), SettingValue.APPLICATION)
-                    .orElseThrow(() -> new IllegalArgumentException(setting + " is '" + text.getValue() + "'; " + setting.type().rule()));
+                    .orElseThrow(() -> new IllegalArgumentException(setting + " is '" + text.getValue() + "'; "
+                            + setting.type().rule()));
         }
         return layer;
     }

@@ -1,6 +1,7 @@
 package io.concord.settings;
 
 import java.util.List;
+
 /** A source of a cache's settings. All sources override the preset, and the preset overrides the default. */
 public enum SettingSource {
     /** The configuration of {@code createCache}, or another provider's file. */

@@ -1,7 +1,5 @@
 package io.concord.settings;
 
-import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import io.concord.core.format.SavedText;
 import io.concord.core.protocol.Spelling;
 import java.io.IOException;
@@ -19,7 +17,9 @@ import java.util.Properties;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,8 +34,6 @@ final class SettingSources {
 
     /** The key of a setting of one cache. */
     private static final Pattern OF_CACHE = Pattern.compile("concord[.]client[.]caches[.](.+)[.]([^.]+)");
-
-    
 
     private final Properties properties;
     private final Properties system;
@@ -168,7 +166,9 @@ final class SettingSources {
 
     Optional<Found> ofAllCaches(CacheSetting<?> setting) {
         return setting.keyOfAll()
-                .flatMap(key -> property(key).or(() -> starterDefault(CacheOptions.FROM_STARTER, setting)).or(() -> ambient(key)));
+                .flatMap(key -> property(key)
+                        .or(() -> starterDefault(CacheOptions.FROM_STARTER, setting))
+                        .or(() -> ambient(key)));
     }
 
     /** Returns a setting by the names of the caches. */
@@ -192,17 +192,23 @@ final class SettingSources {
     }
 
     Map<String, Found> starterCaches(String marker, CacheSetting<?> setting) {
-        return below(marker + "concord.cache.caches.", properties, setting, key -> "property " + key.substring(marker.length()));
+        return below(
+                marker + "concord.cache.caches.",
+                properties,
+                setting,
+                key -> "property " + key.substring(marker.length()));
     }
 
-    private static Map<String, Found> below(String prefix, Properties source, CacheSetting<?> setting, UnaryOperator<String> place) {
+    private static Map<String, Found> below(
+            String prefix, Properties source, CacheSetting<?> setting, UnaryOperator<String> place) {
         var given = new HashMap<String, Found>();
         var suffix = "." + setting;
         source.forEach((any, value) -> {
             var key = any.toString();
             int end = key.length() - suffix.length();
             if (key.startsWith(prefix) && key.endsWith(suffix) && end > prefix.length()) {
-                found(value, place.apply(key)).ifPresent(found -> given.put(key.substring(prefix.length(), end), found));
+                found(value, place.apply(key))
+                        .ifPresent(found -> given.put(key.substring(prefix.length(), end), found));
             }
         });
         return given;
@@ -212,7 +218,8 @@ final class SettingSources {
     private static List<String> candidates(String key, List<String> general) {
         var parts = OF_CACHE.matcher(key);
         return parts.matches()
-                ? CacheSetting.of(SettingSource.ONE_CACHE).stream().map(CacheSetting::name)
+                ? CacheSetting.of(SettingSource.ONE_CACHE).stream()
+                        .map(CacheSetting::name)
                         .map(key.substring(0, parts.start(2))::concat)
                         .toList()
                 : general;

@@ -1,20 +1,22 @@
 package io.concord.settings;
 
-import java.time.Duration;
-import java.util.Locale;
-import java.util.regex.Pattern;
 import io.concord.core.model.Limits;
-import java.util.stream.Collectors;
+import io.concord.core.protocol.Durations;
+import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
-import io.concord.core.protocol.Durations;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
 /**
  * Converts the values of a {@link CacheSetting} from and to text.
  *
  * @param rule ends the message about a text that the parser refuses
  */
-public record SettingType<T>(Class<T> javaType, Function<String, Optional<T>> parser, Function<T, String> printer, String rule) {
+public record SettingType<T>(
+        Class<T> javaType, Function<String, Optional<T>> parser, Function<T, String> printer, String rule) {
     /** The time that is written {@code never}. */
     public static final Duration NEVER = Duration.ofMillis(Long.MAX_VALUE);
 
@@ -27,11 +29,16 @@ public record SettingType<T>(Class<T> javaType, Function<String, Optional<T>> pa
             Durations.EXAMPLES + "; it must be at least 1 ms, or never");
 
     static final SettingType<Long> COUNT = new SettingType<>(
-            Long.class, SettingType::count, String::valueOf,
+            Long.class,
+            SettingType::count,
+            String::valueOf,
             "it must be a positive number, or 0 for the default: 10,000 local values, or any number of shared values");
 
     static final SettingType<Long> BYTES = new SettingType<>(
-            Long.class, SettingType::bytes, String::valueOf, "it must be a size such as 512KB, 64MB or 1GB, or 0 for no limit");
+            Long.class,
+            SettingType::bytes,
+            String::valueOf,
+            "it must be a size such as 512KB, 64MB or 1GB, or 0 for no limit");
 
     private static final Pattern SIZE = Pattern.compile("([0-9]{1,19}) ?(?:([KMGT])I?B|B)?");
 
@@ -44,7 +51,9 @@ public record SettingType<T>(Class<T> javaType, Function<String, Optional<T>> pa
         var words = values.stream().map(printer).collect(Collectors.joining(", "));
         return new SettingType<>(
                 type,
-                text -> values.stream().filter(value -> value.toString().equalsIgnoreCase(text)).findFirst(),
+                text -> values.stream()
+                        .filter(value -> value.toString().equalsIgnoreCase(text))
+                        .findFirst(),
                 printer,
                 "it must be " + words.replaceFirst(",([^,]*)$", " or$1"));
     }
@@ -58,7 +67,10 @@ public record SettingType<T>(Class<T> javaType, Function<String, Optional<T>> pa
     }
 
     private static Optional<Long> count(String text) {
-        return Optional.of(text).filter(given -> given.matches("[0-9]{1,19}")).map(Long::parseUnsignedLong).filter(number -> number >= 0);
+        return Optional.of(text)
+                .filter(given -> given.matches("[0-9]{1,19}"))
+                .map(Long::parseUnsignedLong)
+                .filter(number -> number >= 0);
     }
 
     /** A kilobyte has 1024 bytes, as in Spring. */

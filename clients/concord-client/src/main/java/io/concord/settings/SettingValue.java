@@ -1,6 +1,7 @@
 package io.concord.settings;
 
 import io.concord.core.protocol.client.InstanceReport;
+
 /**
  * The value of a setting.
  *

@@ -107,8 +107,6 @@ record SettingsReader(SettingSources sources, ClassLoader loader) {
         });
     }
 
-    
-
     private boolean flag(ClientKey key, boolean otherwise) {
         var given = text(key, String.valueOf(otherwise));
         if (!given.equals("true") && !given.equals("false")) {
@@ -154,8 +152,6 @@ record SettingsReader(SettingSources sources, ClassLoader loader) {
                         .orElse(filter.substring(1))
                 : filter;
     }
-
-    
 
     private String text(ClientKey key, String otherwise) {
         return sources.anywhere(key)

@@ -263,8 +263,7 @@ final class SimulatedCluster {
 
             @Override
             public CompletionStage<?> release(long loader) {
- return
-                claim(loader, 0);
+                return claim(loader, 0);
             }
 
             @Override

@@ -170,9 +170,7 @@ final class SimulatedShop {
             calls++;
             pause().thenRun(() -> {
                 oldestData = began;
-                sharedLoads
-                        .get(this, link.slot(row), () -> load(version, null))
-                        .handle((value, failure) -> returned++);
+                sharedLoads.get(this, link.slot(row), () -> load(version, null)).handle((value, failure) -> returned++);
                 oldestData = OptionalLong.empty();
             });
         }

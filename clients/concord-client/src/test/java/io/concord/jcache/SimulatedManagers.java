@@ -21,12 +21,7 @@ public final class SimulatedManagers {
 
     public ConcordCaches create(StoreConnection connection, Timer timer, LocalConnection localCaches) {
         var environment = new ManagerEnvironment(
-                connection,
-                settings.transport().timeout(),
-                true,
-                codecs,
-                settings.near(),
-                settings.caches());
+                connection, settings.transport().timeout(), true, codecs, settings.near(), settings.caches());
         Executor steps = step -> timer.after(0, step);
         return new ConcordCacheManager(
                 new ConcordCachingProvider(),

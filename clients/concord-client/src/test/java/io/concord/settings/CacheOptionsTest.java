@@ -1,15 +1,15 @@
 package io.concord.settings;
 
-import java.nio.file.Path;
-import java.util.stream.Collectors;
-import java.util.Locale;
-import java.nio.file.Files;
-import java.io.IOException;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Locale;
 import java.util.Properties;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -17,7 +17,10 @@ class CacheOptionsTest {
     @ParameterizedTest
     @CsvSource({"0,0", "100,100", "100B,100", "2kb,2048", "64 MiB,67108864", "3GB,3221225472"})
     void a_size_may_have_a_unit(String text, long bytes) {
-        assertThat(read("com.acme.Book.max-size", text).ofClient().ofCaches()).hasEntrySatisfying("com.acme.Book", layer -> assertThat(layer.get(CacheSetting.MAX_SIZE)).contains(bytes));
+        assertThat(read("com.acme.Book.max-size", text).ofClient().ofCaches())
+                .hasEntrySatisfying(
+                        "com.acme.Book",
+                        layer -> assertThat(layer.get(CacheSetting.MAX_SIZE)).contains(bytes));
     }
 
     @ParameterizedTest
@@ -40,15 +43,24 @@ class CacheOptionsTest {
                 .dropWhile(line -> !line.startsWith("| `preset`"))
                 .takeWhile(line -> line.startsWith("|"));
 
-        assertThat(rows).containsExactlyElementsOf(CacheSetting.all().stream().map(CacheOptionsTest::row).toList());
+        assertThat(rows)
+                .containsExactlyElementsOf(
+                        CacheSetting.all().stream().map(CacheOptionsTest::row).toList());
     }
 
     private static <T> String row(CacheSetting<T> setting) {
         var text = setting.type().printer().andThen(value -> "`" + value + "`");
-        var ifLocal = setting.standard(true).equals(setting.standard(false)) ? "" : "; " + text.apply(setting.standard(true)) + " if local";
-        var sources = setting.sources().stream().map(source -> source.name().toLowerCase(Locale.ROOT).replace('_', ' '));
-        return "| `%s` | %s | %s | %s |".formatted(setting, text.apply(setting.standard(false)) + ifLocal,
-                setting.inPreset(CacheSetting.LOCAL).map(text).orElse(""), sources.collect(Collectors.joining(", ")));
+        var ifLocal = setting.standard(true).equals(setting.standard(false))
+                ? ""
+                : "; " + text.apply(setting.standard(true)) + " if local";
+        var sources = setting.sources().stream()
+                .map(source -> source.name().toLowerCase(Locale.ROOT).replace('_', ' '));
+        return "| `%s` | %s | %s | %s |"
+                .formatted(
+                        setting,
+                        text.apply(setting.standard(false)) + ifLocal,
+                        setting.inPreset(CacheSetting.LOCAL).map(text).orElse(""),
+                        sources.collect(Collectors.joining(", ")));
     }
 
     private CacheOptions read(String key, String value) {

@@ -1,6 +1,5 @@
 package io.concord.settings;
 
-import java.util.stream.Collectors;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -20,6 +19,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -242,9 +242,8 @@ class ClientSettingsTest {
         variables.put("CONCORD_CLIENT_NEAR_CACHE_ENTRIES_MAX", "7");
         file = "concord.client.near-cache-bytes-max=2048";
 
-        assertThat(read(NAMED).near())
-                .isEqualTo(new NearSettings(Duration.ofSeconds(3), 7, 2048));
-assertThat(read(NAMED).caches().ofAll(CacheSetting.NEAR_CACHE)).contains(NearSettings.Mode.BOUNDED);
+        assertThat(read(NAMED).near()).isEqualTo(new NearSettings(Duration.ofSeconds(3), 7, 2048));
+        assertThat(read(NAMED).caches().ofAll(CacheSetting.NEAR_CACHE)).contains(NearSettings.Mode.BOUNDED);
     }
 
     @Test
@@ -321,7 +320,9 @@ assertThat(read(NAMED).caches().ofAll(CacheSetting.NEAR_CACHE)).contains(NearSet
 
     private Map<String, Duration> ttls(URI uri) {
         return read(uri).caches().ofClient().ofCaches().entrySet().stream()
-                .collect(Collectors.toMap(Map.Entry::getKey, cache -> cache.getValue().get(CacheSetting.TIME_TO_LIVE).orElseThrow()));
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey,
+                        cache -> cache.getValue().get(CacheSetting.TIME_TO_LIVE).orElseThrow()));
     }
 
     private String host(URI uri) {

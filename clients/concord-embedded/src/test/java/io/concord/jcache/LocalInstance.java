@@ -81,8 +81,7 @@ final class LocalInstance implements ResultPolicy {
                     var answer = answers.apply(arguments[0]);
                     return answer != null ? answer : method.invoke(real, arguments);
                 });
-        manager = new ConcordCachingProvider(
-                        (key, ignored) -> SharedStore.environment(connection))
+        manager = new ConcordCachingProvider((key, ignored) -> SharedStore.environment(connection))
                 .getCacheManager(URI.create("concord://h1/"), null);
         manager.unwrap(ConcordCaches.class).configureCaches(configurer);
         cache = manager.createCache("prices", configuration).unwrap(ConcordCache.class);

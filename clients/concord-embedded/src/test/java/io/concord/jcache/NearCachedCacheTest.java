@@ -133,7 +133,7 @@ class NearCachedCacheTest {
     }
 
     private Cache<String, String> cache(NearSettings.Mode mode) {
-                return shared.manager(mode)
+        return shared.manager(mode)
                 .createCache("users", new MutableConfiguration<String, String>().setTypes(String.class, String.class));
     }
 }

@@ -309,7 +309,7 @@ class NearWiringTest {
     }
 
     private CacheManager manager(NearSettings.Mode mode) {
-                return shared.manager(SharedStore.environment(connection, mode));
+        return shared.manager(SharedStore.environment(connection, mode));
     }
 
     private static MutableConfiguration<String, String> strings() {

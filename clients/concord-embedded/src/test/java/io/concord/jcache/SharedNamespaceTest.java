@@ -158,8 +158,7 @@ class SharedNamespaceTest {
     }
 
     private CacheManager manager(Writes writes) {
-        return shared.manager(
-                SharedStore.environment(new Intercepted(shared.connect(), writes)));
+        return shared.manager(SharedStore.environment(new Intercepted(shared.connect(), writes)));
     }
 
     private void limit(String name, Evictable evictable, long entries) {

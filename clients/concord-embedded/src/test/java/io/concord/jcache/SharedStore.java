@@ -57,7 +57,7 @@ final class SharedStore implements AutoCloseable {
 
     /** Creates a manager whose caches have this near cache. */
     CacheManager manager(NearSettings.Mode near) {
- return manager(environment(connect(), near));
+        return manager(environment(connect(), near));
     }
 
     /** Creates a manager with this environment. Its URI is only a name. */
@@ -74,7 +74,8 @@ final class SharedStore implements AutoCloseable {
     }
 
     static ManagerEnvironment environment(StoreConnection connection, NearSettings.Mode near) {
-        return environment(connection, "near-cache=" + near, "near-cache-staleness-millis=3600000", "near-cache-entries-max=100");
+        return environment(
+                connection, "near-cache=" + near, "near-cache-staleness-millis=3600000", "near-cache-entries-max=100");
     }
 
     /** @param settings lines without the prefix {@code concord.client} */

@@ -186,7 +186,7 @@ class UndecodableMissTest {
 
     /** Creates a manager whose caches treat undecodable entries as absent. */
     private CacheManager manager(NearSettings.Mode mode) {
-                var known = SharedStore.environment(shared.connect(), mode);
+        var known = SharedStore.environment(shared.connect(), mode);
         var environment = new ManagerEnvironment(
                 known.connection(), known.timeout(), true, known.codecs(), known.near(), known.caches());
         return shared.manager(environment);

@@ -1,13 +1,14 @@
 package io.concord.cache.internal;
 
-import java.time.Duration;
-import io.concord.settings.SettingType;
 import io.concord.settings.CacheOptions;
 import io.concord.settings.CacheSetting;
-import io.concord.settings.SettingSource;
-import java.util.stream.Collectors;
 import io.concord.settings.SettingLayer;
+import io.concord.settings.SettingSource;
+import io.concord.settings.SettingType;
+import java.time.Duration;
 import java.util.Map;
+import java.util.stream.Collectors;
+
 /** Passes settings by name from a framework to the client, so that a new setting needs no change of an adapter. Caches and managers unwrap to it. */
 public interface FrameworkSettings {
     /** The time that is written {@code never}. */
@@ -25,11 +26,17 @@ public interface FrameworkSettings {
     /** Returns the types of the settings that a framework can give, by their names. */
     static Map<String, Class<?>> types() {
         return CacheSetting.of(SettingSource.FRAMEWORK).stream()
-                .collect(Collectors.toMap(CacheSetting::name, setting -> setting.type().javaType()));
+                .collect(Collectors.toMap(
+                        CacheSetting::name, setting -> setting.type().javaType()));
     }
 
     /** Returns the value of a setting, which has one of the {@link #types}. Throws an {@link IllegalArgumentException} if there is none. */
     static Object parse(String name, String text) {
-        return SettingLayer.ofFramework(Map.of(name, text)).values().values().iterator().next().value();
+        return SettingLayer.ofFramework(Map.of(name, text))
+                .values()
+                .values()
+                .iterator()
+                .next()
+                .value();
     }
 }

@@ -1,9 +1,8 @@
 package io.concord.cache.local;
 
 import io.concord.cache.local.values.ChangedKeys;
-import java.util.stream.Stream;
-import io.concord.cache.setup.ExpiryRules;
 import io.concord.cache.objects.ValueDigest;
+import io.concord.cache.setup.ExpiryRules;
 import io.concord.core.model.Key;
 import io.concord.core.operation.Invalidated.Slot;
 import io.concord.jcache.codec.LocalKeys;
@@ -12,6 +11,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * The puts of one cache that may be loads, because the application calls {@code get} and {@code put} itself. Each gets a digest, so
@@ -43,7 +43,9 @@ final class DirectPuts {
     DirectPuts(ExpiryRules expiry, ChangedKeys changed, Consumer<String> warn) {
         this.changed = changed;
         this.warn = warn;
-        this.lifeNanos = Stream.of(expiry.timeToLive(), expiry.timeToIdle()).min(Duration::compareTo).filter(time -> time.compareTo(Duration.ofNanos(WATCHED_NANOS)) < 0)
+        this.lifeNanos = Stream.of(expiry.timeToLive(), expiry.timeToIdle())
+                .min(Duration::compareTo)
+                .filter(time -> time.compareTo(Duration.ofNanos(WATCHED_NANOS)) < 0)
                 .map(time -> time.toNanos() / 2)
                 .orElse(WATCHED_NANOS);
     }

@@ -1,26 +1,23 @@
 package io.concord.cache.local;
 
-import org.junit.jupiter.api.Named;
-import io.concord.cache.store.Backend.Put;
-import io.concord.cache.local.sending.NoticeSource;
-import io.concord.cache.local.sending.OwnChange;
-import io.concord.cache.local.values.LeasedValues;
-import io.concord.cache.local.values.LocalMap;
-import io.concord.cache.local.values.KeyVersions;
-import io.concord.cache.local.values.CacheCursor;
-import io.concord.settings.CacheSetting;
-import io.concord.cache.setup.ExpiryRules;
-import io.concord.settings.SettingValue;
 import static io.concord.core.operation.Invalidated.Slot.NO_DIGEST;
 
+import io.concord.cache.local.sending.NoticeSource;
+import io.concord.cache.local.sending.OwnChange;
+import io.concord.cache.local.values.CacheCursor;
+import io.concord.cache.local.values.KeyVersions;
+import io.concord.cache.local.values.LeasedValues;
+import io.concord.cache.local.values.LocalMap;
 import io.concord.cache.objects.HeapSize;
 import io.concord.cache.operation.ClusterBackend;
 import io.concord.cache.setup.CacheSetup;
+import io.concord.cache.setup.ExpiryRules;
 import io.concord.cache.statistics.CacheStatistics;
+import io.concord.cache.store.Backend;
+import io.concord.cache.store.Backend.Put;
 import io.concord.cache.store.Caller;
 import io.concord.cache.store.OwnWrites;
 import io.concord.cache.store.Relay;
-import io.concord.cache.store.Backend;
 import io.concord.cache.store.Scope;
 import io.concord.core.model.Key;
 import io.concord.core.model.Tag;
@@ -29,6 +26,8 @@ import io.concord.core.operation.Subscribe;
 import io.concord.core.protocol.client.CacheCounts.Count;
 import io.concord.jcache.api.DropReason;
 import io.concord.jcache.codec.LocalKeys;
+import io.concord.settings.CacheSetting;
+import io.concord.settings.SettingValue;
 import io.concord.transport.StoreConnection;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -75,7 +74,12 @@ public final class LocalBackend implements Backend, NoticeSource {
     private final long staleNanosMax;
     private volatile BooleanSupplier isOffline = () -> false;
 
-    public LocalBackend(ClusterBackend cluster, Subscription subscription, CacheSetup setup, ExpiryRules expiry, boolean servesStale) {
+    public LocalBackend(
+            ClusterBackend cluster,
+            Subscription subscription,
+            CacheSetup setup,
+            ExpiryRules expiry,
+            boolean servesStale) {
         this.cluster = cluster;
         this.subscription = subscription;
         this.cache = subscription.cache();
@@ -86,7 +90,10 @@ public final class LocalBackend implements Backend, NoticeSource {
         this.expiry = expiry.isFixed() ? new ExpiryRules.Times(expiry.timeToLive(), expiry.timeToIdle()) : expiry;
         this.weightMax = setup.localWeightMax();
         var entriesMax = setup.find(CacheSetting.MAX_ENTRIES);
-        this.unexpectedLimit = weightMax != Long.MAX_VALUE && entriesMax.origin().equals(SettingValue.DEFAULT) ? entriesMax.value() : 0;
+        this.unexpectedLimit =
+                weightMax != Long.MAX_VALUE && entriesMax.origin().equals(SettingValue.DEFAULT)
+                        ? entriesMax.value()
+                        : 0;
         this.servesStale = servesStale;
         this.staleNanosMax = nanos(setup.get(CacheSetting.STALE_MAX_AGE));
         this.directPuts = new DirectPuts(expiry, cache.changed, this::warnOfMutualEvictions);
@@ -251,11 +258,10 @@ public final class LocalBackend implements Backend, NoticeSource {
     private LocalMap.Entry entry(
             Object key, Object value, @Nullable Key name, int[] fingerprints, long stamp, long now) {
         long ttl = nanos(expiry.timeToLive());
-long idle = nanos(expiry.timeToIdle());
+        long idle = nanos(expiry.timeToIdle());
         // A load of an outage also expires after it, because a writer may have stopped with unsent evictions.
         long limit = servesStale && isOffline.getAsBoolean() ? staleNanosMax : Long.MAX_VALUE;
-        return new LocalMap.Entry(
-                key, value, name, fingerprints, stamp, now, Math.min(ttl, limit), idle);
+        return new LocalMap.Entry(key, value, name, fingerprints, stamp, now, Math.min(ttl, limit), idle);
     }
 
     private boolean store(LocalMap.Entry entry, boolean replacing, long now) {
@@ -264,14 +270,16 @@ long idle = nanos(expiry.timeToIdle());
             statistics.localPut();
         }
         if (unexpectedLimit != 0 && cache.localEntries() >= unexpectedLimit) {
-            cache.warnOnce("is full before it has reached its max-size", "max-entries has its default of " + unexpectedLimit + "; set a higher one");
+            cache.warnOnce(
+                    "is full before it has reached its max-size",
+                    "max-entries has its default of " + unexpectedLimit + "; set a higher one");
         }
         return kept;
     }
 
     private static long nanos(Duration time) {
- return TimeUnit.NANOSECONDS.convert(time);
- }
+        return TimeUnit.NANOSECONDS.convert(time);
+    }
 
     /** Other clients may evict an ambiguous key under a name that this one cannot know. {@link LocalSearch} relies on the order. */
     int[] fingerprints(LocalKeys.Named key, Tags tags) {
@@ -352,12 +360,12 @@ long idle = nanos(expiry.timeToIdle());
     }
 
     @Override
- public LeasedValues values() {
- return cache;
- }
+    public LeasedValues values() {
+        return cache;
+    }
 
- @Override public
-    List<Integer> namesOf(Scope scope) {
+    @Override
+    public List<Integer> namesOf(Scope scope) {
         if (!(scope instanceof Scope.One one)) {
             return List.of();
         }

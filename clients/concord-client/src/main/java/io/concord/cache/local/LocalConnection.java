@@ -1,11 +1,11 @@
 package io.concord.cache.local;
 
+import io.concord.cache.local.sending.NoticeKeys;
 import io.concord.cache.local.sending.Notifier;
 import io.concord.cache.local.sending.Outbox;
-import io.concord.cache.local.sending.NoticeKeys;
+import io.concord.cache.local.subscription.CatchUp;
 import io.concord.cache.local.subscription.Subscriber;
 import io.concord.cache.local.subscription.SubscriberState;
-import io.concord.cache.local.subscription.CatchUp;
 import io.concord.cache.local.values.LeasedValues;
 import io.concord.cache.local.values.SubscriberSafeguard;
 import io.concord.cache.operation.Stamps;

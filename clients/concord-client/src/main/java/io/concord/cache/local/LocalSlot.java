@@ -1,16 +1,16 @@
 package io.concord.cache.local;
 
-import io.concord.cache.local.sending.OwnChange;
 import static io.concord.core.operation.Invalidated.Slot.NO_DIGEST;
 
-import io.concord.cache.store.Caller;
-import io.concord.cache.store.CallerThread;
-import io.concord.cache.store.OwnWrites;
+import io.concord.cache.local.sending.OwnChange;
 import io.concord.cache.store.Backend.EntrySlot;
 import io.concord.cache.store.Backend.FillResult;
 import io.concord.cache.store.Backend.Held;
 import io.concord.cache.store.Backend.LoadOwner;
 import io.concord.cache.store.Backend.ReadResult;
+import io.concord.cache.store.Caller;
+import io.concord.cache.store.CallerThread;
+import io.concord.cache.store.OwnWrites;
 import io.concord.cache.store.Scope;
 import io.concord.cache.store.Stages;
 import io.concord.cache.store.ValueStore;
@@ -124,7 +124,7 @@ public record LocalSlot(
     @Override
     public CompletionStage<?> release(long loader) {
         // Each instance loads for itself, so the cluster has no claim.
- return Stages.DONE;
+        return Stages.DONE;
     }
 
     @Override

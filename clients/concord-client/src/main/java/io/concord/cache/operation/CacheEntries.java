@@ -1,22 +1,22 @@
 package io.concord.cache.operation;
 
-import java.time.Duration;
-import io.concord.cache.setup.ExpiryRules;
-import java.util.function.LongFunction;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.CompletableFuture;
-import io.concord.core.model.Key;
-import io.concord.core.model.Precondition;
-import io.concord.cache.statistics.CacheStatistics;
-import io.concord.core.model.Tags;
-import io.concord.cache.store.Caller;
 import io.concord.cache.internal.DirectMisses;
-import java.util.function.Supplier;
-import io.concord.core.protocol.client.CacheCounts.Count;
-import io.concord.core.model.KeyRange;
 import io.concord.cache.near.LocalCopies;
-import org.jspecify.annotations.Nullable;
+import io.concord.cache.setup.ExpiryRules;
+import io.concord.cache.statistics.CacheStatistics;
+import io.concord.cache.store.Caller;
+import io.concord.core.model.Key;
+import io.concord.core.model.KeyRange;
+import io.concord.core.model.Precondition;
+import io.concord.core.model.Tags;
+import io.concord.core.protocol.client.CacheCounts.Count;
 import java.lang.reflect.Type;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.LongFunction;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The entries of one cache, with their expiry, statistics and listeners. It knows neither a loader nor a writer.
@@ -43,7 +43,14 @@ public record CacheEntries<K, V>(
 
     /** Returns a copy that counts only for operators, for an adapter that keeps JCache's statistics itself. */
     public CacheEntries<K, V> withOwnStatistics() {
-        return new CacheEntries<>(arguments, store, rules, new CacheStatistics(statistics.activity()), delivered, timeout, new DirectMisses());
+        return new CacheEntries<>(
+                arguments,
+                store,
+                rules,
+                new CacheStatistics(statistics.activity()),
+                delivered,
+                timeout,
+                new DirectMisses());
     }
 
     public EntryStore.Access<K, V> on(Caller where) {
@@ -53,7 +60,9 @@ public record CacheEntries<K, V>(
     /** Checks and encodes a value. The result of a cached method has a {@code resultType}, and must come back equal. */
     public Content encoded(Key name, K key, V value, Tags tags, @Nullable Type resultType) {
         arguments.value(value);
-        var encoded = resultType == null ? store.values().encode(value) : store.values().encodeResult(value, resultType);
+        var encoded = resultType == null
+                ? store.values().encode(value)
+                : store.values().encodeResult(value, resultType);
         return new Content(store.keys().beside(name, key, encoded), tags);
     }
 
@@ -71,7 +80,9 @@ public record CacheEntries<K, V>(
     public CompletionStage<EntryState<V>> read(Key name, Caller where) {
         var access = on(where);
         if (expiry().isFixed()) {
-            return expiry().fixedForAccess().map(ttl -> access.getAndTouch(name, ttl)).orElseGet(() -> access.read(name));
+            return expiry().fixedForAccess()
+                    .map(ttl -> access.getAndTouch(name, ttl))
+                    .orElseGet(() -> access.read(name));
         }
         return access.readFromCluster(name).thenCompose(state -> touched(name, state, where));
     }
@@ -105,7 +116,8 @@ public record CacheEntries<K, V>(
 
     /** Returns whether an entry was removed that existed for the application. */
     public boolean hasRemoved(WriteResult<V> written) {
-        return written.changed() && (!store.unreadableIsMiss() || written.before().isPresent());
+        return written.changed()
+                && (!store.unreadableIsMiss() || written.before().isPresent());
     }
 
     /** Removes the entries of a range in one operation, and completes with their number. */

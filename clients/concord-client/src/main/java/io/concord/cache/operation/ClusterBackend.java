@@ -1,9 +1,9 @@
 package io.concord.cache.operation;
 
-import io.concord.cache.store.Caller;
 import io.concord.cache.near.LocalCopies;
 import io.concord.cache.statistics.CacheActivity;
 import io.concord.cache.store.Backend;
+import io.concord.cache.store.Caller;
 import io.concord.cache.store.Scope;
 import io.concord.core.model.CacheKeys;
 import io.concord.core.model.Key;
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 public final class ClusterBackend implements Backend {
     private final ConcordCache<?, ?> cache;
     private final Integration integration;
- private final CacheEntries<Object, Object> entries;
+    private final CacheEntries<Object, Object> entries;
     private final String prefix;
     private final MethodKeys<Object> keys;
     private final Stamps stamps;
@@ -40,32 +40,29 @@ public final class ClusterBackend implements Backend {
     private final Set<Type> unreliable = ConcurrentHashMap.newKeySet();
 
     public ClusterBackend(
-            ConcordCache<?, ?> cache,
-            Integration integration, String prefix,
-            Stamps stamps,
-            boolean keepsEntries) {
+            ConcordCache<?, ?> cache, Integration integration, String prefix, Stamps stamps, boolean keepsEntries) {
         this.keepsEntries = keepsEntries;
         this.stamps = stamps;
         this.cache = cache;
         this.integration = integration;
- this.entries = integration.entries();
+        this.entries = integration.entries();
         this.prefix = prefix;
         this.keys = entries.store().keys().ofMethods();
         this.requests = new RowRequests(entries, integration.steps());
     }
 
     public CacheEntries<Object, Object> entries() {
- return entries;
- }
+        return entries;
+    }
 
- public Integration integration() {
- return integration;
- }
+    public Integration integration() {
+        return integration;
+    }
 
- /** Returns the threads of the manager. */
- public Caller steps() {
- return integration.steps();
- }
+    /** Returns the threads of the manager. */
+    public Caller steps() {
+        return integration.steps();
+    }
 
     /** Returns whether a loader or writer must see the calls. */
     @Override
@@ -196,9 +193,7 @@ public final class ClusterBackend implements Backend {
     /** Only with a coherent near cache. A writer must get the value before the caller can change it. */
     @Override
     public boolean fillsInBackground() {
-        return entries.store().near() instanceof LocalCopies copies
-                && !copies.isBounded()
-                && !integration.hasWriter();
+        return entries.store().near() instanceof LocalCopies copies && !copies.isBounded() && !integration.hasWriter();
     }
 
     @Override
@@ -247,7 +242,8 @@ public final class ClusterBackend implements Backend {
     @Override
     public CompletionStage<Boolean> clear() {
         requireOpen();
-        return (integration.hasWriter() ? integration.removeAll(range()) : entries.removeAll(range(), steps())).thenApply(count -> count > 0);
+        return (integration.hasWriter() ? integration.removeAll(range()) : entries.removeAll(range(), steps()))
+                .thenApply(count -> count > 0);
     }
 
     private KeyRange range() {

@@ -1,12 +1,12 @@
 package io.concord.cache.operation;
 
-import io.concord.core.model.Tags;
+import io.concord.cache.store.Caller;
 import io.concord.core.model.Key;
 import io.concord.core.model.KeyRange;
-import java.util.concurrent.CompletionStage;
-import io.concord.cache.store.Caller;
-import org.jspecify.annotations.Nullable;
+import io.concord.core.model.Tags;
 import java.lang.reflect.Type;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The operations on shared values that can call the application's loader, writer or expiry policy. The adapter that has created the cache

@@ -1,7 +1,7 @@
 package io.concord.cache.operation;
 
-import io.concord.cache.store.Caller;
 import io.concord.cache.statistics.CacheActivity;
+import io.concord.cache.store.Caller;
 import io.concord.core.model.EntryName;
 import io.concord.core.model.Expiry;
 import io.concord.core.model.Key;
@@ -27,7 +27,7 @@ public final class RowRequests {
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final CacheEntries<Object, Object> entries;
- private final Caller steps;
+    private final Caller steps;
     private final EntryStore<Object, Object> store;
     private final EntryStore.Access<Object, Object> access;
 
@@ -36,7 +36,7 @@ public final class RowRequests {
 
     public RowRequests(CacheEntries<Object, Object> entries, Caller steps) {
         this.entries = entries;
- this.steps = steps;
+        this.steps = steps;
         this.store = entries.store().withUnreadableAsMiss();
         this.access = store.on(steps, entries.timeout());
         this.tooOldUntilNanos = connection().nanoTime();

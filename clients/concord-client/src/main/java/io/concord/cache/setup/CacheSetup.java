@@ -1,12 +1,5 @@
 package io.concord.cache.setup;
 
-import java.util.Optional;
-import io.concord.settings.NearSettings;
-import io.concord.settings.CacheSetting;
-import io.concord.settings.SettingLayer;
-import java.util.Set;
-import io.concord.settings.SettingValue;
-import java.util.HashMap;
 import static io.concord.settings.CacheSetting.CONTENTS;
 import static io.concord.settings.CacheSetting.EVICTABLE;
 import static io.concord.settings.CacheSetting.MAX_ENTRIES;
@@ -16,7 +9,15 @@ import static io.concord.settings.CacheSetting.TIME_TO_IDLE;
 import static io.concord.settings.CacheSetting.TIME_TO_LIVE;
 import static io.concord.settings.SettingSource.FRAMEWORK;
 import static io.concord.settings.SettingValue.DEFAULT;
+
 import io.concord.jcache.api.Eviction;
+import io.concord.settings.CacheSetting;
+import io.concord.settings.NearSettings;
+import io.concord.settings.SettingLayer;
+import io.concord.settings.SettingValue;
+import java.util.HashMap;
+import java.util.Optional;
+import java.util.Set;
 
 /** The effective settings of one cache with their origins, for its local or its shared values. Immutable. */
 public final class CacheSetup {
@@ -54,13 +55,16 @@ public final class CacheSetup {
             return sources.chosen(setting).or(() -> ofPreset(setting));
         }
         // The keys of Hibernate's timestamps are the names of tables, and earlier clients must read them.
-        return sources.chosen(setting).or(() -> sources.ofPreset(setting)).filter(contents -> isLocal && !sources.isTimestamps());
+        return sources.chosen(setting)
+                .or(() -> sources.ofPreset(setting))
+                .filter(contents -> isLocal && !sources.isTimestamps());
     }
 
     /** The preset leaves state alone. Concord's region of timestamps keeps no values in an instance, so the preset covers that region. */
     private <T> Optional<SettingValue<T>> ofPreset(CacheSetting<T> setting) {
         return sources.ofPreset(setting)
-                .filter(value -> sources.isTimestamps() || !(isState() || sources.name().equals(SESSIONS_OF_SHIRO)));
+                .filter(value ->
+                        sources.isTimestamps() || !(isState() || sources.name().equals(SESSIONS_OF_SHIRO)));
     }
 
     boolean isState() {
@@ -69,7 +73,10 @@ public final class CacheSetup {
 
     /** Returns whether the application has set {@code evictable=false}. */
     public boolean keepsEntries() {
-        return !sharedLimits.get(EVICTABLE).or(() -> sources.layer(FRAMEWORK).get(EVICTABLE)).orElse(true);
+        return !sharedLimits
+                .get(EVICTABLE)
+                .or(() -> sources.layer(FRAMEWORK).get(EVICTABLE))
+                .orElse(true);
     }
 
     public <T> T get(CacheSetting<T> setting) {

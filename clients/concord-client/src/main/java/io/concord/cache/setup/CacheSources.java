@@ -1,17 +1,5 @@
 package io.concord.cache.setup;
 
-import java.util.EnumMap;
-import java.util.function.UnaryOperator;
-import io.concord.settings.CacheSetting;
-import io.concord.settings.SettingLayer;
-import io.concord.settings.SettingSource;
-import io.concord.settings.SettingValue;
-import java.util.Optional;
-import io.concord.jcache.api.CachePatterns;
-import java.util.Map;
-import java.util.regex.Pattern;
-import java.util.HashMap;
-import io.concord.settings.CacheOptions;
 import static io.concord.settings.CacheSetting.MAX_ENTRIES;
 import static io.concord.settings.CacheSetting.MAX_SIZE;
 import static io.concord.settings.CacheSetting.PRESET;
@@ -20,6 +8,19 @@ import static io.concord.settings.CacheSetting.TIME_TO_LIVE;
 import static io.concord.settings.SettingSource.ALL_CACHES;
 import static io.concord.settings.SettingSource.FRAMEWORK;
 import static io.concord.settings.SettingSource.ONE_CACHE;
+
+import io.concord.jcache.api.CachePatterns;
+import io.concord.settings.CacheOptions;
+import io.concord.settings.CacheSetting;
+import io.concord.settings.SettingLayer;
+import io.concord.settings.SettingSource;
+import io.concord.settings.SettingValue;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 
 /**
  * The input of a {@link CacheSetup}: a layer for each source, and the parts of a configuration that are no settings. Immutable.
@@ -34,7 +35,8 @@ public record CacheSources(
         Map<SettingSource, ExpiryRules> policies,
         TierSizes tiers,
         boolean evictableIfEmpty) {
-    private static final Pattern TIMESTAMPS = Pattern.compile(".*(update-timestamps-region|UpdateTimestampsCache|TimestampsRegion)");
+    private static final Pattern TIMESTAMPS =
+            Pattern.compile(".*(update-timestamps-region|UpdateTimestampsCache|TimestampsRegion)");
 
     /** Returns the sources that the client's settings fill. */
     public static CacheSources of(String name, CacheOptions client) {
@@ -63,7 +65,9 @@ public record CacheSources(
 
     /** Returns the value of the strongest source; empty if only a preset or a default applies. */
     public <T> Optional<SettingValue<T>> chosen(CacheSetting<T> setting) {
-        return setting.sources().stream().flatMap(source -> layer(source).find(setting).stream()).findFirst();
+        return setting.sources().stream()
+                .flatMap(source -> layer(source).find(setting).stream())
+                .findFirst();
     }
 
     public <T> Optional<SettingValue<T>> ofPreset(CacheSetting<T> setting) {
@@ -91,7 +95,7 @@ public record CacheSources(
         }
         var all = new HashMap<>(policies);
         all.put(source, expiry);
-        return  new CacheSources(name, client, layers, all, tiers, evictableIfEmpty);
+        return new CacheSources(name, client, layers, all, tiers, evictableIfEmpty);
     }
 
     /** Adds the size of another provider's configuration. That size overrides a framework's sizes, and any size of the client replaces it. */

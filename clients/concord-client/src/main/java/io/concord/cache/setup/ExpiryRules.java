@@ -1,10 +1,10 @@
 package io.concord.cache.setup;
 
-import java.time.Duration;
+import io.concord.core.model.Expiry;
 import io.concord.core.model.Limits;
 import io.concord.settings.SettingType;
+import java.time.Duration;
 import java.util.Optional;
-import io.concord.core.model.Expiry;
 
 /**
  * Says when the values of a cache expire. A local value can have a time to live and a time to idle. An entry in the cluster has one time,
@@ -109,11 +109,14 @@ public interface ExpiryRules {
     }
 
     static Optional<Expiry> after(Duration time) {
-        return time.isZero() ? Optional.empty() : Optional.of(isFinite(time) ? Expiry.after(time.toMillis()) : Expiry.never());
+        return time.isZero()
+                ? Optional.empty()
+                : Optional.of(isFinite(time) ? Expiry.after(time.toMillis()) : Expiry.never());
     }
 
     private static Duration timeOf(Optional<Expiry> expiry) {
-        return expiry.map(term -> term instanceof Expiry.After after ? Duration.ofMillis(after.ttlMillis()) : SettingType.NEVER)
+        return expiry.map(term ->
+                        term instanceof Expiry.After after ? Duration.ofMillis(after.ttlMillis()) : SettingType.NEVER)
                 .orElse(Duration.ZERO);
     }
 }

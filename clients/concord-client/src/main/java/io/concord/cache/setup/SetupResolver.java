@@ -1,23 +1,5 @@
 package io.concord.cache.setup;
 
-import io.concord.jcache.api.ResultMode;
-import java.util.Locale;
-import io.concord.jcache.api.ResultPolicy;
-import java.util.List;
-import io.concord.jcache.api.Values;
-import java.util.concurrent.ConcurrentHashMap;
-import io.concord.jcache.api.Eviction;
-import io.concord.jcache.api.OnUnavailable;
-import java.util.function.Function;
-import java.util.Optional;
-import io.concord.settings.NearSettings;
-import java.util.Map;
-import java.util.Set;
-import java.util.function.UnaryOperator;
-import io.concord.settings.CacheSetting;
-import io.concord.settings.SettingLayer;
-import io.concord.jcache.api.InvalidSettingsException;
-import io.concord.jcache.api.EffectiveSetting;
 import static io.concord.settings.CacheSetting.CONTENTS;
 import static io.concord.settings.CacheSetting.EVICTABLE;
 import static io.concord.settings.CacheSetting.LOCAL;
@@ -33,8 +15,27 @@ import static io.concord.settings.CacheSetting.VALUES;
 import static io.concord.settings.SettingSource.CREATOR;
 import static io.concord.settings.SettingSource.FRAMEWORK;
 import static io.concord.settings.SettingSource.ONE_CACHE;
+
 import io.concord.core.protocol.client.InstanceReport.Setting;
+import io.concord.jcache.api.EffectiveSetting;
+import io.concord.jcache.api.Eviction;
+import io.concord.jcache.api.InvalidSettingsException;
+import io.concord.jcache.api.OnUnavailable;
+import io.concord.jcache.api.ResultMode;
+import io.concord.jcache.api.ResultPolicy;
+import io.concord.jcache.api.Values;
+import io.concord.settings.CacheSetting;
+import io.concord.settings.NearSettings;
+import io.concord.settings.SettingLayer;
 import java.lang.System.Logger.Level;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /**
  * Keeps the {@link CacheSetup} of one cache while frameworks add their settings. It knows how the cache is used, and so logs the settings
@@ -106,10 +107,15 @@ public final class SetupResolver {
     public void addEviction(Eviction eviction, boolean ifEmpty) {
         boolean isGiven = !eviction.equals(Eviction.UNSET);
         if (isGiven || ifEmpty) {
-            change(sources -> sources.with(FRAMEWORK, layer -> isGiven ? SizeChoice.with(layer, eviction) : layer).withEvictableIfEmpty(ifEmpty));
+            change(sources -> sources.with(FRAMEWORK, layer -> isGiven ? SizeChoice.with(layer, eviction) : layer)
+                    .withEvictableIfEmpty(ifEmpty));
         }
-        if (!sources().tiers().equals(TierSizes.NONE) && eviction.maxEntries().or(eviction::maxBytes).isPresent()) {
-            log(Level.INFO, "cache '" + name + "' keeps the size of its configuration; " + key(MAX_ENTRIES) + " overrides that size");
+        if (!sources().tiers().equals(TierSizes.NONE)
+                && eviction.maxEntries().or(eviction::maxBytes).isPresent()) {
+            log(
+                    Level.INFO,
+                    "cache '" + name + "' keeps the size of its configuration; " + key(MAX_ENTRIES)
+                            + " overrides that size");
         }
         if (isGiven && sources().isIrreplaceable()) {
             logExemption("cache '" + name + "' ignores the eviction settings of the cache manager");
@@ -121,7 +127,8 @@ public final class SetupResolver {
         add(layer -> withMode(layer, values, onUnavailable));
     }
 
-    private static SettingLayer withMode(SettingLayer layer, Optional<Values> values, Optional<OnUnavailable> onUnavailable) {
+    private static SettingLayer withMode(
+            SettingLayer layer, Optional<Values> values, Optional<OnUnavailable> onUnavailable) {
         Function<Enum<?>, String> word = value -> value.name().toLowerCase(Locale.ROOT);
         return layer.with(VALUES, values.map(word)).with(ON_UNAVAILABLE, onUnavailable.map(word));
     }
@@ -132,13 +139,22 @@ public final class SetupResolver {
      * @throws InvalidSettingsException if the settings give both times to shared values, and cannot be meant for local caches
      */
     public void checkExpiry() {
-        if (hasBothTimes() && shared.expiryChoice.source() != CREATOR && !isLocal() && !sources().client().isLocalByDefault()) {
-            throw new InvalidSettingsException(List.of("cache '" + name + "' has shared values, which have one expiry: set time-to-live ("
-                    + shared.find(TIME_TO_LIVE).origin() + ") or time-to-idle (" + shared.find(TIME_TO_IDLE).origin()
-                    + "), not both. Local values can have both"));
+        if (hasBothTimes()
+                && shared.expiryChoice.source() != CREATOR
+                && !isLocal()
+                && !sources().client().isLocalByDefault()) {
+            throw new InvalidSettingsException(
+                    List.of("cache '" + name + "' has shared values, which have one expiry: set time-to-live ("
+                            + shared.find(TIME_TO_LIVE).origin() + ") or time-to-idle ("
+                            + shared.find(TIME_TO_IDLE).origin()
+                            + "), not both. Local values can have both"));
         }
         for (var time : List.of(TIME_TO_LIVE, TIME_TO_IDLE)) {
-            if (sources().layer(ONE_CACHE).get(time).filter(own -> !own.equals((isLocal() ? local : shared).get(time))).isPresent()) {
+            if (sources()
+                    .layer(ONE_CACHE)
+                    .get(time)
+                    .filter(own -> !own.equals((isLocal() ? local : shared).get(time)))
+                    .isPresent()) {
                 warn(key(time) + " has no effect: the cache was created with an expiry policy");
             }
         }
@@ -168,18 +184,26 @@ public final class SetupResolver {
         }
         warnOfSharedLimits();
         if (local.isPrivate() && sources().chosen(CONTENTS).isPresent()) {
-            ignored("contents=private", "its keys and values are in the cluster; set values=local, or contents=visible for this cache");
+            ignored(
+                    "contents=private",
+                    "its keys and values are in the cluster; set values=local, or contents=visible for this cache");
         }
     }
 
     private void warnOfSharedLimits() {
-        if (!sources().tiers().equals(TierSizes.NONE) && !sources().isIrreplaceable() && shared.eviction().evictable().isEmpty()) {
-            ignored("the configured size", "its values are shared, and may be state; set " + key(EVICTABLE)
-                    + "=true to apply the size, max-entries for another size, or evictable=false to keep all entries");
+        if (!sources().tiers().equals(TierSizes.NONE)
+                && !sources().isIrreplaceable()
+                && shared.eviction().evictable().isEmpty()) {
+            ignored(
+                    "the configured size",
+                    "its values are shared, and may be state; set " + key(EVICTABLE)
+                            + "=true to apply the size, max-entries for another size, or evictable=false to keep all entries");
         }
         if (hasBothTimes()) {
-            warn("cache '" + name + "' has shared values, which cannot have both times of expiry. An entry expires the shorter time"
-                    + " after its last write, even if it is read. Set only time-to-live or time-to-idle for this cache");
+            warn(
+                    "cache '" + name
+                            + "' has shared values, which cannot have both times of expiry. An entry expires the shorter time"
+                            + " after its last write, even if it is read. Set only time-to-live or time-to-idle for this cache");
         }
     }
 
@@ -190,13 +214,16 @@ public final class SetupResolver {
 
     /** See {@link io.concord.jcache.api.ConcordCache#resultMode}. */
     public ResultMode mode(Optional<Values> values, Optional<OnUnavailable> onUnavailable) {
-        var ofAdapter = sources().with(FRAMEWORK, layer -> layer.with(withMode(SettingLayer.EMPTY, values, onUnavailable)));
+        var ofAdapter =
+                sources().with(FRAMEWORK, layer -> layer.with(withMode(SettingLayer.EMPTY, values, onUnavailable)));
         boolean isLocal = setupOf(ofAdapter, false).get(VALUES).equals(LOCAL);
-        var inOutage = OnUnavailable.valueOf(setupOf(ofAdapter, isLocal).get(ON_UNAVAILABLE).toUpperCase(Locale.ROOT));
+        var inOutage = OnUnavailable.valueOf(
+                setupOf(ofAdapter, isLocal).get(ON_UNAVAILABLE).toUpperCase(Locale.ROOT));
         if (isLocal && !local.get(EVICTABLE)) {
-            warn("cache '" + name + "' can lose entries despite evictable=false: each instance keeps up to "
-                    + local.get(MAX_ENTRIES)
-                    + " local values, and a put evicts its key in the other instances; set values=shared for this cache");
+            warn(
+                    "cache '" + name + "' can lose entries despite evictable=false: each instance keeps up to "
+                            + local.get(MAX_ENTRIES)
+                            + " local values, and a put evicts its key in the other instances; set values=shared for this cache");
         } else if (!isLocal && inOutage == OnUnavailable.STALE) {
             warn("on-unavailable=stale acts like miss for cache '" + name + "': it needs values=local");
         }
@@ -221,11 +248,13 @@ public final class SetupResolver {
         }
         if (sources().chosen(VALUES).or(() -> sources().ofPreset(VALUES)).isEmpty()) {
             throw new UnsupportedOperationException("cache '" + name
-                    + "' is to be stored by reference, but the entries of a cluster are stored by value. Set " + key(VALUES)
+                    + "' is to be stored by reference, but the entries of a cluster are stored by value. Set "
+                    + key(VALUES)
                     + "=local if the application can load its values again, or " + key(VALUES)
                     + "=shared if it holds state, such as sessions or counters");
         }
-        return shared.get(VALUES).equals(LOCAL) && (!shared.isState() || sources().ofOwnName().get(VALUES).isPresent());
+        return shared.get(VALUES).equals(LOCAL)
+                && (!shared.isState() || sources().ofOwnName().get(VALUES).isPresent());
     }
 
     /** Notes a call of JCache's own interface that uses the entries of the cluster. */
@@ -246,7 +275,9 @@ public final class SetupResolver {
 
     /** Returns whether cached methods have local values, or will have them. */
     public boolean isLocal() {
-        return modes.isEmpty() ? shared.get(VALUES).equals(LOCAL) : modes.stream().anyMatch(ResultMode::isLocal);
+        return modes.isEmpty()
+                ? shared.get(VALUES).equals(LOCAL)
+                : modes.stream().anyMatch(ResultMode::isLocal);
     }
 
     /** Returns whether any user of the cache fails during an outage. */
@@ -257,7 +288,10 @@ public final class SetupResolver {
     /** See {@link io.concord.jcache.api.ConcordCache#effectiveSettings}. */
     public Map<String, EffectiveSetting> effective(boolean storesByValue) {
         if (modes.isEmpty() && storesByValue) {
-            var byValue = sources().with(ONE_CACHE, layer -> withMode(layer, Optional.of(Values.SHARED), Optional.of(OnUnavailable.FAIL)));
+            var byValue = sources()
+                    .with(
+                            ONE_CACHE,
+                            layer -> withMode(layer, Optional.of(Values.SHARED), Optional.of(OnUnavailable.FAIL)));
             return new SetupText(setupOf(byValue, false)).all();
         }
         return new SetupText(isLocal() ? local : shared).all();

@@ -1,26 +1,15 @@
 package io.concord.cache.setup;
 
-import io.concord.settings.CacheSetting;
-import java.util.List;
-import java.util.Set;
-import java.util.Locale;
-import java.util.LinkedHashMap;
-import java.util.ArrayList;
-import java.util.Map;
-import io.concord.jcache.api.OnUnavailable;
-import java.util.Collections;
-import io.concord.jcache.api.EffectiveSetting;
-import io.concord.jcache.api.ResultMode;
 import static io.concord.settings.CacheSetting.CONTENTS;
 import static io.concord.settings.CacheSetting.ENABLE_STATISTICS;
 import static io.concord.settings.CacheSetting.EVICTABLE;
 import static io.concord.settings.CacheSetting.LOCAL;
-import static io.concord.settings.CacheSetting.SHARED;
 import static io.concord.settings.CacheSetting.MAX_ENTRIES;
 import static io.concord.settings.CacheSetting.MAX_SIZE;
 import static io.concord.settings.CacheSetting.NEAR_CACHE;
 import static io.concord.settings.CacheSetting.ON_UNAVAILABLE;
 import static io.concord.settings.CacheSetting.PUT_AFTER_MISS;
+import static io.concord.settings.CacheSetting.SHARED;
 import static io.concord.settings.CacheSetting.STALE_MAX_AGE;
 import static io.concord.settings.CacheSetting.STORE_BY_VALUE;
 import static io.concord.settings.CacheSetting.TIME_TO_IDLE;
@@ -28,7 +17,19 @@ import static io.concord.settings.CacheSetting.TIME_TO_LIVE;
 import static io.concord.settings.CacheSetting.VALUES;
 import static io.concord.settings.SettingValue.APPLICATION;
 import static io.concord.settings.SettingValue.DEFAULT;
+
 import io.concord.core.protocol.client.InstanceReport.Setting;
+import io.concord.jcache.api.EffectiveSetting;
+import io.concord.jcache.api.OnUnavailable;
+import io.concord.jcache.api.ResultMode;
+import io.concord.settings.CacheSetting;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
 
 /** Shows a {@link CacheSetup} to the application and to operators. */
 record SetupText(CacheSetup setup) {
@@ -66,14 +67,17 @@ record SetupText(CacheSetup setup) {
     /** Returns the few settings that fit into a report. Each mode is that of an adapter that uses the cache. */
     List<Setting> forOperators(Set<ResultMode> modes) {
         var rows = new ArrayList<Setting>();
-        rows.add(new Setting(VALUES.name(), setup.isLocal ? LOCAL : SHARED, text(VALUES).origin()));
+        rows.add(new Setting(
+                VALUES.name(), setup.isLocal ? LOCAL : SHARED, text(VALUES).origin()));
         rows.add(expiry());
         rows.add(setup.isLocal ? row(MAX_ENTRIES, " in each instance") : row(NEAR_CACHE, ""));
         addIfSet(rows, MAX_SIZE, " in each instance");
         addIfSet(rows, PUT_AFTER_MISS, "");
         addIfSet(rows, CONTENTS, "");
         modes.forEach(mode -> rows.add(new Setting(
-                ON_UNAVAILABLE.name(), mode.onUnavailable().name().toLowerCase(Locale.ROOT), text(ON_UNAVAILABLE).origin())));
+                ON_UNAVAILABLE.name(),
+                mode.onUnavailable().name().toLowerCase(Locale.ROOT),
+                text(ON_UNAVAILABLE).origin())));
         if (modes.stream().anyMatch(mode -> mode.onUnavailable() == OnUnavailable.STALE)) {
             addIfSet(rows, STALE_MAX_AGE, "");
         }
@@ -87,7 +91,8 @@ record SetupText(CacheSetup setup) {
     }
 
     private Setting row(CacheSetting<?> setting, String suffix) {
-        return new Setting(setting.name(), text(setting).value() + suffix, text(setting).origin());
+        return new Setting(
+                setting.name(), text(setting).value() + suffix, text(setting).origin());
     }
 
     /** Members read the first word as a time, or as {@code none}. */
@@ -100,6 +105,9 @@ record SetupText(CacheSetup setup) {
         boolean canIdle = ExpiryRules.isFinite(rules.timeToIdle());
         return ExpiryRules.isFinite(rules.timeToLive())
                 ? row(TIME_TO_LIVE, canIdle ? " or " + idle : "")
-                : new Setting(TIME_TO_LIVE.name(), canIdle ? idle : "none", text(canIdle ? TIME_TO_IDLE : TIME_TO_LIVE).origin());
+                : new Setting(
+                        TIME_TO_LIVE.name(),
+                        canIdle ? idle : "none",
+                        text(canIdle ? TIME_TO_IDLE : TIME_TO_LIVE).origin());
     }
 }

@@ -1,20 +1,21 @@
 package io.concord.cache.setup;
 
-import io.concord.jcache.api.Eviction;
-import java.util.HashMap;
-import io.concord.settings.NearSettings;
-import java.util.Optional;
-import io.concord.settings.ClientKey;
-import java.util.Set;
-import io.concord.settings.SettingValue;
-import io.concord.settings.SettingLayer;
-import java.util.stream.Stream;
 import static io.concord.settings.CacheSetting.EVICTABLE;
 import static io.concord.settings.CacheSetting.MAX_ENTRIES;
 import static io.concord.settings.CacheSetting.MAX_SIZE;
 import static io.concord.settings.SettingSource.FRAMEWORK;
 import static io.concord.settings.SettingSource.ONE_CACHE;
 import static io.concord.settings.SettingValue.DEFAULT;
+
+import io.concord.jcache.api.Eviction;
+import io.concord.settings.ClientKey;
+import io.concord.settings.NearSettings;
+import io.concord.settings.SettingLayer;
+import io.concord.settings.SettingValue;
+import java.util.HashMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** Resolves {@code evictable}, {@code max-entries} and {@code max-size}, which depend on each other. */
 final class SizeChoice {
@@ -24,7 +25,8 @@ final class SizeChoice {
     static SettingLayer ofSharedValues(CacheSources sources) {
         var chosen = chosen(sources);
         // Ehcache demands a size also for state, so that size alone makes no shared cache evictable.
-        boolean usesTiers = !sources.tiers().equals(TierSizes.NONE) && chosen.get(EVICTABLE).orElse(sources.evictableIfEmpty());
+        boolean usesTiers =
+                !sources.tiers().equals(TierSizes.NONE) && chosen.get(EVICTABLE).orElse(sources.evictableIfEmpty());
         return usesTiers ? with(SettingLayer.EMPTY, sources.tiers().shared()) : chosen;
     }
 
@@ -36,19 +38,25 @@ final class SizeChoice {
                     .with(MAX_ENTRIES, Optional.of(Math.min(tiers.localEntries(near.entriesMax()), Integer.MAX_VALUE)))
                     .with(MAX_SIZE, Optional.of(tiers.localBytes()));
         }
-        var origin = near.entriesMax() == NearSettings.STANDARD.entriesMax() ? DEFAULT : ClientKey.NEAR_CACHE_ENTRIES_MAX.key();
+        var origin = near.entriesMax() == NearSettings.STANDARD.entriesMax()
+                ? DEFAULT
+                : ClientKey.NEAR_CACHE_ENTRIES_MAX.key();
         var entries = sources.chosen(MAX_ENTRIES).filter(limit -> limit.value() > 0);
         return chosen(sources).with(MAX_ENTRIES, entries.orElse(new SettingValue<>((long) near.entriesMax(), origin)));
     }
 
     /** Replaces all three settings of a layer. */
     static SettingLayer with(SettingLayer layer, Eviction eviction) {
-        return layer.with(EVICTABLE, eviction.evictable()).with(MAX_ENTRIES, eviction.maxEntries()).with(MAX_SIZE, eviction.maxBytes());
+        return layer.with(EVICTABLE, eviction.evictable())
+                .with(MAX_ENTRIES, eviction.maxEntries())
+                .with(MAX_SIZE, eviction.maxBytes());
     }
 
     private static SettingLayer chosen(CacheSources sources) {
         var own = limitsOf(sources.layer(ONE_CACHE));
-        return sources.isIrreplaceable() ? own : limitsOf(sources.layer(FRAMEWORK)).with(own);
+        return sources.isIrreplaceable()
+                ? own
+                : limitsOf(sources.layer(FRAMEWORK)).with(own);
     }
 
     /** A limit makes a cache evictable, unless the same source says otherwise. */

@@ -1,20 +1,19 @@
 package io.concord.cache.shared;
 
-import java.util.Objects;
-import io.concord.cache.operation.EntryState;
 import io.concord.cache.operation.CacheEntries;
 import io.concord.cache.operation.ClusterBackend;
 import io.concord.cache.operation.Content;
+import io.concord.cache.operation.EntryState;
 import io.concord.cache.operation.EntryStore;
 import io.concord.cache.operation.OperationResult;
 import io.concord.cache.operation.Step;
 import io.concord.cache.operation.WriteResult;
-import io.concord.cache.store.Caller;
 import io.concord.cache.store.Backend.EntrySlot;
 import io.concord.cache.store.Backend.FillResult;
 import io.concord.cache.store.Backend.Held;
 import io.concord.cache.store.Backend.LoadOwner;
 import io.concord.cache.store.Backend.ReadResult;
+import io.concord.cache.store.Caller;
 import io.concord.cache.store.Scope;
 import io.concord.core.model.Key;
 import io.concord.core.model.Precondition;
@@ -22,6 +21,7 @@ import io.concord.core.model.Tags;
 import io.concord.core.model.Value;
 import io.concord.jcache.api.RefusedException;
 import java.lang.reflect.Type;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -38,7 +38,8 @@ public record SharedSlot(
         Object key,
         Key name,
         Caller caller,
-        @Nullable Type resultType, boolean isResult) implements EntrySlot {
+        @Nullable Type resultType,
+        boolean isResult) implements EntrySlot {
     @Override
     public Scope scope() {
         return new Scope.One(name);
@@ -55,12 +56,12 @@ public record SharedSlot(
     }
 
     private CacheEntries<Object, Object> entries() {
- return cluster.entries();
- }
+        return cluster.entries();
+    }
 
     @Override
     public CompletionStage<ReadResult> read() {
-        
+
         var found = cluster.readsThrough()
                 ? cluster.integration().readThrough(cluster.stored(key), name, caller, cluster.checked(resultType))
                 : entries().with(typed()).read(cluster.stored(key), name, caller);
@@ -74,7 +75,9 @@ public record SharedSlot(
         if (cluster.readsThrough()) {
             return read();
         }
-        if (cluster.stamp() != 0 && entries().store().near().isOff() && entries().expiry().ignoresReads()) {
+        if (cluster.stamp() != 0
+                && entries().store().near().isOff()
+                && entries().expiry().ignoresReads()) {
             return claimed(loader, millis);
         }
         return read().thenCompose(readResult -> readResult.value() != null || cluster.stamp() == 0
@@ -89,12 +92,16 @@ public record SharedSlot(
     }
 
     private CompletionStage<ReadResult> claimed(long loader, int millis) {
-        return typed().on(caller, entries().timeout()).claim(name, loader, millis).whenComplete((found, failure) -> {
- if (failure == null && found.filter(EntryState::isPresent).isPresent() && entries().store().near().isBounded()) {
- // The near cache still takes the entry for absent.
- entries().store().near().invalidate(name);
- }
- })
+        return typed().on(caller, entries().timeout())
+                .claim(name, loader, millis)
+                .whenComplete((found, failure) -> {
+                    if (failure == null
+                            && found.filter(EntryState::isPresent).isPresent()
+                            && entries().store().near().isBounded()) {
+                        // The near cache still takes the entry for absent.
+                        entries().store().near().invalidate(name);
+                    }
+                })
                 .thenApply(found -> found.map(state -> new ReadResult(
                                 state.value(), state.revision() == 0 ? LoadOwner.THIS_CALLER : LoadOwner.UNDECIDED))
                         .orElseGet(() -> new ReadResult(null, LoadOwner.OTHER_CALLER)))
@@ -105,13 +112,13 @@ public record SharedSlot(
 
     @Override
     public CompletionStage<?> release(long loader) {
- return lenient().claim(name, loader, 0);
+        return lenient().claim(name, loader, 0);
     }
 
     @Override
     public CompletionStage<FillResult> fill(Object value, Set<String> tags, long stamp, boolean replacing) {
         var type = isResult ? Objects.requireNonNullElse(resultType, Object.class) : null;
- return fill(value, encoded(value, tags, type), stamp, replacing);
+        return fill(value, encoded(value, tags, type), stamp, replacing);
     }
 
     private Content encoded(Object value, Set<String> tags, @Nullable Type type) {
@@ -154,8 +161,7 @@ public record SharedSlot(
 
     /** Treats an undecodable value as a miss, so that a fill can replace it. */
     private EntryStore.Access<Object, Object> lenient() {
-        return typed().withUnreadableAsMiss()
-                .on(cluster.steps(), entries().timeout());
+        return typed().withUnreadableAsMiss().on(cluster.steps(), entries().timeout());
     }
 
     private void distrustTypeUnlessFits(Value loaded) {

@@ -3,10 +3,10 @@ package io.concord.cache.shared;
 import io.concord.cache.near.NearCache;
 import io.concord.cache.operation.ClusterBackend;
 import io.concord.cache.operation.NearReads;
-import io.concord.cache.store.Caller;
-import io.concord.cache.store.OwnWrites;
 import io.concord.cache.store.Backend.EntrySlot;
 import io.concord.cache.store.Backend.FillResult;
+import io.concord.cache.store.Caller;
+import io.concord.cache.store.OwnWrites;
 import io.concord.cache.store.Scope;
 import io.concord.cache.store.ValueStore;
 import io.concord.core.model.Key;
@@ -98,7 +98,7 @@ public final class SharedValues implements ValueStore {
     }
 
     private CompletionStage<FillResult> existing(EntrySlot slot, Object value, Set<String> tags) {
-        
+
         return slot.read()
                 .thenCompose(read -> read.value() == null
                         ? create(slot, value, tags)

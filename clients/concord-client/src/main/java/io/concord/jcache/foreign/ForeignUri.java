@@ -1,8 +1,8 @@
 package io.concord.jcache.foreign;
 
 import io.concord.cache.setup.CacheSources;
-import io.concord.settings.CacheSetting;
 import io.concord.jcache.api.InvalidSettingsException;
+import io.concord.settings.CacheSetting;
 import io.concord.settings.ClientKey;
 import io.concord.settings.ClientSettings;
 import io.concord.settings.OpeningSettings;
@@ -42,8 +42,9 @@ public record ForeignUri(URI uri, ClassLoader loader) {
      */
     public EhcacheFile read(ClientSettings settings) {
         try {
-            Predicate<String> hasTimeToLive =
-                    cache -> CacheSources.of(cache, settings.caches()).chosen(CacheSetting.TIME_TO_LIVE).isPresent();
+            Predicate<String> hasTimeToLive = cache -> CacheSources.of(cache, settings.caches())
+                    .chosen(CacheSetting.TIME_TO_LIVE)
+                    .isPresent();
             return ehcacheRoot(XmlText.decode(bytes()))
                     .map(root -> new EhcacheReader(toString(), loader, hasTimeToLive).read(root))
                     .orElseGet(() -> ignore("the file does not have the format of Ehcache 3", settings.opening()));

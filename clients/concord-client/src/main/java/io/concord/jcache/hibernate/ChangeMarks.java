@@ -62,7 +62,8 @@ final class ChangeMarks {
         boolean allows(int fingerprint, TransactionStart load) {
             return isUsableFor(load)
                     && (marked.isEmpty()
-                            || (fingerprint != LeasedValues.ANY_KEY && !marked.contains(Integer.toString(fingerprint))));
+                            || (fingerprint != LeasedValues.ANY_KEY
+                                    && !marked.contains(Integer.toString(fingerprint))));
         }
 
         /** Returns the stamp with which an allowed load is stored. */

@@ -3,8 +3,8 @@ package io.concord.jcache.hibernate;
 import io.concord.cache.CacheChange;
 import io.concord.cache.ChangeSet;
 import io.concord.cache.EngineParts;
-import io.concord.cache.local.values.LeasedValues;
 import io.concord.cache.local.LocalBackend;
+import io.concord.cache.local.values.LeasedValues;
 import io.concord.cache.operation.RowRequests;
 import io.concord.cache.statistics.CacheActivity;
 import io.concord.cache.store.Backend.Put;
@@ -66,7 +66,8 @@ final class RegionCache {
         this.results = cache.results(policy);
         this.parts = EngineParts.of(results);
         this.activity = parts.cluster().activity();
-        this.requests = new RowRequests(parts.cluster().entries(), parts.cluster().steps());
+        this.requests =
+                new RowRequests(parts.cluster().entries(), parts.cluster().steps());
         this.marks = new ChangeMarks(requests, policy);
         this.fills = new BackgroundFills(requests, policy, this::name);
         this.copies = new PrivateValues(policy::notStored);

@@ -1,28 +1,28 @@
 package io.concord.jcache.local;
 
 import io.concord.cache.BulkRead;
-import java.util.HashMap;
-import io.concord.jcache.operation.JCacheIntegration;
-import java.util.Set;
-import java.util.Map;
-import io.concord.cache.setup.ExpiryRules;
 import io.concord.cache.CacheEngine;
 import io.concord.cache.EngineParts;
 import io.concord.cache.WriteOrder;
 import io.concord.cache.internal.DirectMisses;
 import io.concord.cache.internal.LeaseWait;
 import io.concord.cache.local.MapAccess;
-import io.concord.jcache.operation.CacheWiring;
-import io.concord.jcache.operation.Call;
 import io.concord.cache.operation.NearReads;
+import io.concord.cache.setup.ExpiryRules;
 import io.concord.cache.setup.SetupResolver;
 import io.concord.cache.store.Stages;
 import io.concord.jcache.api.CachedResults;
 import io.concord.jcache.api.Outage;
 import io.concord.jcache.api.Values;
+import io.concord.jcache.operation.CacheWiring;
+import io.concord.jcache.operation.Call;
+import io.concord.jcache.operation.JCacheIntegration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 

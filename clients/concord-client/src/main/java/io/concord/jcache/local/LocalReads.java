@@ -2,9 +2,9 @@ package io.concord.jcache.local;
 
 import io.concord.cache.NoValue;
 import io.concord.cache.internal.LocalHits;
+import io.concord.cache.statistics.CacheStatistics;
 import io.concord.jcache.operation.PlainEntry;
 import io.concord.jcache.operation.ReadThrough;
-import io.concord.cache.statistics.CacheStatistics;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
@@ -24,8 +24,6 @@ public final class LocalReads<K, V> {
     private final LocalHits hits;
     private final CacheStatistics statistics;
     private final ReadThrough<K, V> loader;
-
-    
 
     public LocalReads(LocalParts<K, V> cache) {
         this.cache = cache;

@@ -1,8 +1,8 @@
 package io.concord.jcache.local;
 
-import io.concord.jcache.operation.WriteThrough;
 import io.concord.cache.store.Stages;
 import io.concord.jcache.api.ConcordCacheException;
+import io.concord.jcache.operation.WriteThrough;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -167,7 +167,9 @@ public record LocalWrites<K, V>(LocalParts<K, V> cache) {
         return () -> {
             for (var part : split(keys, LOADS_PER_STAMP_MAX)) {
                 // The reads bring a current stamp.
-                var wanted = part.stream().filter(key -> cache.peek(key) == null || replacing).collect(Collectors.toSet());
+                var wanted = part.stream()
+                        .filter(key -> cache.peek(key) == null || replacing)
+                        .collect(Collectors.toSet());
                 if (replacing) {
                     reload(wanted);
                 } else {

@@ -1,10 +1,10 @@
 package io.concord.jcache.operation;
 
+import io.concord.cache.internal.DirectMisses;
+import io.concord.cache.operation.Arguments;
 import io.concord.cache.operation.CacheEntries;
 import io.concord.cache.operation.EntryStore;
-import io.concord.cache.operation.Arguments;
 import io.concord.cache.setup.ExpiryRules;
-import io.concord.cache.internal.DirectMisses;
 import io.concord.cache.statistics.CacheStatistics;
 import java.time.Duration;
 import java.util.Collection;
@@ -14,34 +14,39 @@ import java.util.Collection;
  *
  * @param lanes order the changes of a key through the writer
  */
-public record CacheWiring<K, V>(CacheEntries<K, V> entries, ReadThrough<K, V> loader, WriteThrough<K, V> writer, KeyLanes lanes, OperationState state) {
+public record CacheWiring<K, V>(
+        CacheEntries<K, V> entries,
+        ReadThrough<K, V> loader,
+        WriteThrough<K, V> writer,
+        KeyLanes lanes,
+        OperationState state) {
     private static final int CALLERS_MAX = 8;
 
     public Arguments<K, V> arguments() {
- return entries.arguments();
- }
+        return entries.arguments();
+    }
 
-public EntryStore<K, V> store() {
- return entries.store();
- }
+    public EntryStore<K, V> store() {
+        return entries.store();
+    }
 
-public ExpiryRules expiry() {
- return entries.expiry();
- }
+    public ExpiryRules expiry() {
+        return entries.expiry();
+    }
 
-public CacheStatistics statistics() {
- return entries.statistics();
- }
+    public CacheStatistics statistics() {
+        return entries.statistics();
+    }
 
-public Duration timeout() {
- return entries.timeout();
- }
+    public Duration timeout() {
+        return entries.timeout();
+    }
 
-public boolean readsThrough() {
- return loader.onMiss() && loader.isConfigured();
- }
+    public boolean readsThrough() {
+        return loader.onMiss() && loader.isConfigured();
+    }
 
- /** Returns the misses after which a put counts as a load. */
+    /** Returns the misses after which a put counts as a load. */
     public DirectMisses misses() {
         return entries.misses();
     }
@@ -81,14 +86,16 @@ public boolean readsThrough() {
     }
 
     public CacheWiring<K, V> with(EntryStore<K, V> other) {
-        return new CacheWiring<>(
-                entries.with(other), loader, writer, lanes, state);
+        return new CacheWiring<>(entries.with(other), loader, writer, lanes, state);
     }
 
     /** Returns a copy without a loader and a writer. Its statistics count only for operators. */
     public CacheWiring<K, V> withoutIntegration() {
-        return new CacheWiring<>(entries.withOwnStatistics(), new ReadThrough<>(null, false, statistics().activity()), new WriteThrough<>(null, lanes), lanes, new OperationState());
+        return new CacheWiring<>(
+                entries.withOwnStatistics(),
+                new ReadThrough<>(null, false, statistics().activity()),
+                new WriteThrough<>(null, lanes),
+                lanes,
+                new OperationState());
     }
-
-    
 }

@@ -2,8 +2,8 @@ package io.concord.jcache.operation;
 
 import io.concord.cache.operation.Content;
 import io.concord.cache.operation.EntryState;
-import io.concord.cache.operation.OperationResult;
 import io.concord.cache.operation.EntryStore;
+import io.concord.cache.operation.OperationResult;
 import io.concord.cache.store.Caller;
 import io.concord.core.model.Key;
 import io.concord.core.model.Tags;

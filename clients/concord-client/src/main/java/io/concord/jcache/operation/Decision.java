@@ -1,6 +1,7 @@
 package io.concord.jcache.operation;
 
 import io.concord.cache.operation.Step;
+
 /**
  * The decision of an operation about an entry, given its state.
  *

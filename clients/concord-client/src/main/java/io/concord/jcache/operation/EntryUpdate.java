@@ -1,8 +1,8 @@
 package io.concord.jcache.operation;
 
 import io.concord.cache.operation.EntryState;
-import io.concord.cache.operation.OperationResult;
 import io.concord.cache.operation.EntryStore;
+import io.concord.cache.operation.OperationResult;
 import io.concord.cache.operation.Step;
 import io.concord.cache.operation.WriteResult;
 import io.concord.core.model.Escaped;

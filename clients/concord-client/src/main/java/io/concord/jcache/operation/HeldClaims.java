@@ -1,8 +1,8 @@
 package io.concord.jcache.operation;
 
 import io.concord.cache.operation.EntryStore;
-import io.concord.cache.operation.Pipeline;
 import io.concord.cache.operation.OpeningRequest;
+import io.concord.cache.operation.Pipeline;
 import io.concord.cache.store.Stages;
 import io.concord.core.model.Escaped;
 import io.concord.core.model.Key;

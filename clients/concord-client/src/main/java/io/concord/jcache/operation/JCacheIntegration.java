@@ -1,17 +1,17 @@
 package io.concord.jcache.operation;
 
-import java.util.concurrent.CompletionStage;
+import io.concord.cache.operation.CacheEntries;
 import io.concord.cache.operation.Content;
 import io.concord.cache.operation.EntryState;
-import io.concord.core.model.Key;
-import io.concord.core.model.Tags;
-import io.concord.cache.store.Caller;
-import io.concord.cache.operation.CacheEntries;
 import io.concord.cache.operation.Integration;
+import io.concord.cache.store.Caller;
+import io.concord.core.model.Key;
 import io.concord.core.model.KeyRange;
+import io.concord.core.model.Tags;
+import java.lang.reflect.Type;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
-import java.lang.reflect.Type;
 
 /** Lets cached methods use the loader, the writer and the expiry policy of their cache. */
 public record JCacheIntegration(CacheWiring<Object, Object> wiring, Caller steps) implements Integration {
@@ -46,7 +46,8 @@ public record JCacheIntegration(CacheWiring<Object, Object> wiring, Caller steps
     }
 
     @Override
-    public CompletionStage<EntryState<Object>> readThrough(Object key, Key name, Caller caller, @Nullable Type resultType) {
+    public CompletionStage<EntryState<Object>> readThrough(
+            Object key, Key name, Caller caller, @Nullable Type resultType) {
         return new Reads<>(new Call<>(wiring.with(wiring.store().expecting(resultType)), caller)).read(key, name);
     }
 
@@ -62,7 +63,8 @@ public record JCacheIntegration(CacheWiring<Object, Object> wiring, Caller steps
 
     @Override
     public CompletionStage<Boolean> putIfAbsent(Object key, Object value, Tags tags, boolean replacesUndecodable) {
-        return new Conditions<>(replacesUndecodable ? new Call<>(wiring.withUnreadableAsMiss(), steps) : call()).putIfAbsent(key, value, tags);
+        return new Conditions<>(replacesUndecodable ? new Call<>(wiring.withUnreadableAsMiss(), steps) : call())
+                .putIfAbsent(key, value, tags);
     }
 
     @Override

@@ -2,9 +2,9 @@ package io.concord.jcache.operation;
 
 import io.concord.cache.operation.Content;
 import io.concord.cache.operation.EntryState;
+import io.concord.cache.operation.OpeningRequest;
 import io.concord.cache.operation.Step;
 import io.concord.cache.operation.WriteResult;
-import io.concord.cache.operation.OpeningRequest;
 import io.concord.core.model.Expiry;
 import io.concord.core.model.Key;
 import io.concord.core.model.Precondition;

@@ -1,12 +1,12 @@
 package io.concord.jcache.operation;
 
-import java.util.Objects;
 import io.concord.cache.CacheEngine;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The state that the calls of one cache share in this instance. */
 public final class OperationState {
-    
+
     final UpdateQueues updates = new UpdateQueues();
     final StaleEntries stale = new StaleEntries();
 

@@ -1,6 +1,5 @@
 package io.concord.jcache.operation;
 
-import java.util.concurrent.CompletableFuture;
 import io.concord.cache.operation.EntryState;
 import io.concord.cache.operation.OperationResult;
 import io.concord.cache.operation.Pipeline;
@@ -12,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
@@ -97,7 +97,9 @@ public record Preloads<K, V>(Call<K, V> call) {
 
     private CompletionStage<OperationResult<Boolean>> kept(K key, EntryState<V> miss, V value, long stamp) {
         var name = call.name(key);
-        return call.wiring().expiry().forCreation()
+        return call.wiring()
+                .expiry()
+                .forCreation()
                 .map(expiry -> call.access()
                         .fill(name, new Step.Fill(call.encoded(name, key, value), expiry, stamp), miss.unchanged())
                         .thenApply(written -> written.as(true)))

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param onMiss whether a read that finds no entry calls the loader; otherwise only {@code loadAll} does
  */
 public record ReadThrough<K, V>(@Nullable CacheLoader<K, V> loader, boolean onMiss, CacheActivity activity) {
- public boolean isConfigured() {
+    public boolean isConfigured() {
         return loader != null;
     }
 

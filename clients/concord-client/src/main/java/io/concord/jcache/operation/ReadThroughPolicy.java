@@ -1,13 +1,14 @@
 package io.concord.jcache.operation;
 
-import io.concord.core.model.Namespace;
-import java.util.concurrent.TimeUnit;
-import io.concord.jcache.api.ResultPolicy;
 import io.concord.cache.operation.OpeningRequest;
 import io.concord.core.model.InvalidValueException;
+import io.concord.core.model.Namespace;
 import io.concord.core.protocol.ErrorCode;
-import java.util.concurrent.atomic.AtomicLong;
+import io.concord.jcache.api.ResultPolicy;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+
 /** Lets a read return its loaded value if the cache has no room for it. All other failures reach the caller. */
 public final class ReadThroughPolicy implements ResultPolicy {
     private static final System.Logger LOG = System.getLogger(ReadThrough.class.getName());
@@ -26,7 +27,9 @@ public final class ReadThroughPolicy implements ResultPolicy {
         }
         long minute = TimeUnit.NANOSECONDS.toMinutes(System.nanoTime());
         if (warnedMinute.getAndSet(minute) != minute) {
-            LOG.log(System.Logger.Level.WARNING, "cache '" + cache + "': a loaded value is not cached: " + failure.getMessage());
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "cache '" + cache + "': a loaded value is not cached: " + failure.getMessage());
         }
     }
 

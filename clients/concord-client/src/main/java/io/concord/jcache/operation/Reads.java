@@ -1,6 +1,5 @@
 package io.concord.jcache.operation;
 
-import java.util.function.Function;
 import io.concord.cache.BulkRead;
 import io.concord.cache.operation.EntryState;
 import io.concord.cache.operation.EntryStore;
@@ -12,6 +11,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 
 /**
  * Reads, including their access expiry, read-through and statistics. Reads are linearizable, except those that a near cache
@@ -33,8 +33,6 @@ public record Reads<K, V>(Call<K, V> call) {
                 : call.access().existsInCluster(name);
     }
 
-    
-
     /** Returns the entry; if there is none, the value from the loader. */
     public CompletionStage<EntryState<V>> read(K key) {
         return read(key, call.name(key));
@@ -42,8 +40,12 @@ public record Reads<K, V>(Call<K, V> call) {
 
     public CompletionStage<EntryState<V>> read(K key, Key name) {
         if (call.wiring().readsThrough()) {
-            return readThrough(Map.of(key, name), one -> Collections.singletonMap(key, call.wiring().loader().load(key)))
-                    .thenApply(values -> new EntryState<>(values.values().stream().findAny().orElse(null), 0, 0));
+            return readThrough(
+                            Map.of(key, name),
+                            one -> Collections.singletonMap(
+                                    key, call.wiring().loader().load(key)))
+                    .thenApply(values ->
+                            new EntryState<>(values.values().stream().findAny().orElse(null), 0, 0));
         }
         long since = System.nanoTime();
         return call.wiring().entries().read(key, name, call.where()).thenApply(state -> {
@@ -56,7 +58,11 @@ public record Reads<K, V>(Call<K, V> call) {
     private CompletionStage<Map<K, V>> readThrough(Map<K, Key> names, Function<Set<K>, Map<K, V>> loader) {
         long since = System.nanoTime();
         var wiring = call.wiring();
-        var read = new BulkRead<>(loader, call.where(), !wiring.lanes().isBusy(), misses -> wiring.statistics().gets(names.size() - misses, misses, since));
+        var read = new BulkRead<>(
+                loader,
+                call.where(),
+                !wiring.lanes().isBusy(),
+                misses -> wiring.statistics().gets(names.size() - misses, misses, since));
         return wiring.state().loads().getAll(names, wiring.store().resultType(), read);
     }
 
@@ -100,12 +106,12 @@ public record Reads<K, V>(Call<K, V> call) {
     }
 
     private CompletionStage<EntryState<V>> readAndTouch(Key name) {
- return call.wiring().entries().read(name, call.where());
- }
+        return call.wiring().entries().read(name, call.where());
+    }
 
     /** Counts an entry that an iterator returns as a hit, and applies the access expiry. */
     public CompletionStage<EntryState<V>> iterated(EntryStore.KeyedState<K, V> entry) {
         call.wiring().statistics().get(true, System.nanoTime());
         return call.wiring().entries().touched(entry.name(), entry.state(), call.where());
- }
+    }
 }

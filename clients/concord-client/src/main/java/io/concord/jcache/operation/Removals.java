@@ -1,11 +1,11 @@
 package io.concord.jcache.operation;
 
 import io.concord.cache.operation.EntryState;
+import io.concord.cache.operation.OpeningRequest;
 import io.concord.cache.operation.OperationResult;
 import io.concord.cache.operation.Pipeline;
 import io.concord.cache.operation.Step;
 import io.concord.cache.operation.WriteResult;
-import io.concord.cache.operation.OpeningRequest;
 import io.concord.cache.store.Stages;
 import io.concord.core.model.CacheKeys;
 import io.concord.core.model.Key;
@@ -35,11 +35,13 @@ public record Removals<K, V>(Call<K, V> call) {
     }
 
     CompletionStage<Boolean> removeNamed(K key, Key name) {
- return call.wiring().entries().countingRemoval(() -> call.inTurn(List.of(name), turn -> {
-            call.wiring().writer().delete(key);
-            turn.written(List.of(name));
-            return new Removals<>(turn).delete(name);
- }));
+        return call.wiring()
+                .entries()
+                .countingRemoval(() -> call.inTurn(List.of(name), turn -> {
+                    call.wiring().writer().delete(key);
+                    turn.written(List.of(name));
+                    return new Removals<>(turn).delete(name);
+                }));
     }
 
     /**
@@ -72,8 +74,6 @@ public record Removals<K, V>(Call<K, V> call) {
                     return deleted;
                 });
     }
-
-    
 
     /** Removes the entry if it has this value. */
     public CompletionStage<Boolean> remove(K key, V expected) {
@@ -177,7 +177,8 @@ public record Removals<K, V>(Call<K, V> call) {
 
     private CompletionStage<OperationResult<Long>> removedAll(Collection<Key> names, long since) {
         return Pipeline.each(names, name -> delete(name)).thenApply(all -> {
-            var removed = all.stream().filter(call.wiring().entries()::hasRemoved).count();
+            var removed =
+                    all.stream().filter(call.wiring().entries()::hasRemoved).count();
             call.wiring().statistics().removals(removed, since);
             return new OperationResult<>(
                     removed,

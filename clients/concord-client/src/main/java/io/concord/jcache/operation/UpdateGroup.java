@@ -1,9 +1,9 @@
 package io.concord.jcache.operation;
 
 import io.concord.cache.operation.EntryStore;
-import io.concord.cache.operation.Step;
 import io.concord.cache.operation.OpeningRequest;
 import io.concord.cache.operation.RecentEntries.Recent;
+import io.concord.cache.operation.Step;
 import io.concord.cache.store.Stages;
 import io.concord.core.model.Entry;
 import io.concord.core.model.Key;

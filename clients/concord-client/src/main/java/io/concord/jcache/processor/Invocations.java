@@ -1,12 +1,12 @@
 package io.concord.jcache.processor;
 
-import io.concord.jcache.operation.Call;
-import io.concord.jcache.operation.Decision;
 import io.concord.cache.operation.EntryState;
 import io.concord.cache.operation.OperationResult;
 import io.concord.cache.operation.Pipeline;
 import io.concord.cache.operation.Step;
 import io.concord.core.model.Key;
+import io.concord.jcache.operation.Call;
+import io.concord.jcache.operation.Decision;
 import io.concord.spi.Failures;
 import java.util.HashMap;
 import java.util.HashSet;

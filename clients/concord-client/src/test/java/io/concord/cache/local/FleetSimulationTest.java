@@ -1,11 +1,11 @@
 package io.concord.cache.local;
 
-import io.concord.cache.local.values.SubscriberSafeguard;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.concord.cache.local.SimulatedApplication.Change;
 import io.concord.cache.local.SimulatedApplication.Instance;
 import io.concord.cache.local.SimulatedApplication.Row;
+import io.concord.cache.local.values.SubscriberSafeguard;
 import io.concord.core.format.FormatLevel;
 import io.concord.jcache.api.Values;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.concord.cache.local;
 
-import io.concord.cache.local.values.SubscriberSafeguard;
 import io.concord.cache.ChangeSet;
+import io.concord.cache.local.values.SubscriberSafeguard;
 import io.concord.core.operation.DataOperation;
 import io.concord.jcache.SimulatedManagers;
 import io.concord.jcache.api.CacheTransaction;
@@ -132,7 +132,8 @@ final class SimulatedApplication {
 
         Instance(Values values, Set<SubscriberSafeguard> safeguards) {
             this.values = values;
-            this.manager = MANAGERS.create(connection, connection, new LocalConnection(connection, connection, safeguards));
+            this.manager =
+                    MANAGERS.create(connection, connection, new LocalConnection(connection, connection, safeguards));
             manager.configureCaches(cache -> cache.resultModeByDefault(Optional.of(values), Optional.empty()));
         }
 

@@ -1,16 +1,16 @@
 package io.concord.cache.setup;
 
-import io.concord.settings.CacheSetting;
-import io.concord.settings.SettingSource;
-import io.concord.settings.NearSettings;
-import io.concord.settings.SettingType;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.concord.jcache.api.Eviction;
 import io.concord.jcache.api.OnUnavailable;
 import io.concord.jcache.api.ResultMode;
 import io.concord.jcache.api.Values;
+import io.concord.settings.CacheSetting;
 import io.concord.settings.ClientSettings;
+import io.concord.settings.NearSettings;
+import io.concord.settings.SettingSource;
+import io.concord.settings.SettingType;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Properties;
@@ -28,15 +28,20 @@ class LocalPresetTest {
         assertThat(prices.ofLocalValues().get(CacheSetting.MAX_ENTRIES)).isEqualTo(10_000);
         assertThat(prices.ofLocalValues().isPrivate()).isTrue();
         assertThat(prices.storesByReference()).isTrue();
-        assertThat(cache("prices", "preset=local", "caches.prices.store-by-value=true").storesByReference()).isFalse();
+        assertThat(cache("prices", "preset=local", "caches.prices.store-by-value=true")
+                        .storesByReference())
+                .isFalse();
         assertThat(prices.ofSharedValues().expiry().timeToLive()).isEqualTo(SettingType.NEVER);
         assertThat(prices.ofSharedValues().eviction()).isEqualTo(Eviction.UNSET);
     }
 
     @Test
     void settings_and_the_configuration_of_a_cache_override_the_preset() {
-        var prices = new SetupResolver(sources("prices", "preset=local", "contents=visible", "on-unavailable=stale")
- .withExpiry(SettingSource.CREATOR, ExpiryRules.Times.toLive(SettingType.NEVER)).withTiers(TierSizes.ofEntries(50_000)), NearSettings.STANDARD);
+        var prices = new SetupResolver(
+                sources("prices", "preset=local", "contents=visible", "on-unavailable=stale")
+                        .withExpiry(SettingSource.CREATOR, ExpiryRules.Times.toLive(SettingType.NEVER))
+                        .withTiers(TierSizes.ofEntries(50_000)),
+                NearSettings.STANDARD);
 
         assertThat(mode(prices).onUnavailable()).isEqualTo(OnUnavailable.STALE);
         assertThat(prices.ofLocalValues().expiry().timeToLive()).isEqualTo(SettingType.NEVER);
@@ -84,6 +89,7 @@ class LocalPresetTest {
             properties.put("concord.client." + parts[0], parts[1]);
         }
         var read = ClientSettings.read(ClientSettings.DEFAULT_URI, properties, LocalPresetTest.class.getClassLoader());
-        return CacheSources.of(name, read.caches()).with(SettingSource.CREATOR, layer -> layer.with(CacheSetting.STORE_BY_VALUE, Optional.of(false)));
+        return CacheSources.of(name, read.caches())
+                .with(SettingSource.CREATOR, layer -> layer.with(CacheSetting.STORE_BY_VALUE, Optional.of(false)));
     }
 }

@@ -227,10 +227,15 @@ public record CacheEntryProperties(
      * @throws InvalidConfigurationPropertyValueException if a value is invalid
      */
     CacheSettings over(CacheSettings defaults, String property) {
-        
+
         var settings = changed(defaults, property + ".time-to-live", timeToLive, CacheSettings::withTimeToLive);
-        settings = changed(settings, property + ".time-to-idle", timeToIdle, (before, time) ->
-                timeToLive == null && !time.equals(FrameworkSettings.NEVER) ? before.withTimeToIdle(time) : before.with("time-to-idle", time.toString()));
+        settings = changed(
+                settings,
+                property + ".time-to-idle",
+                timeToIdle,
+                (before, time) -> timeToLive == null && !time.equals(FrameworkSettings.NEVER)
+                        ? before.withTimeToIdle(time)
+                        : before.with("time-to-idle", time.toString()));
         settings = changed(settings, property + ".key-prefix", keyPrefix, CacheSettings::withKeyPrefix);
         settings = changed(
                 settings, property + ".tags", tags, (before, own) -> before.withTags(own.toArray(String[]::new)));
@@ -259,7 +264,8 @@ public record CacheEntryProperties(
                 settings.onUnavailableSet(),
                 settings.verify(),
                 Objects.requireNonNullElse(followDatabase, settings.followDatabase()),
-                settings.staleMaxAge(), settings.others());
+                settings.staleMaxAge(),
+                settings.others());
     }
 
     /** Changes one setting. If the value is refused, the exception names its property. */

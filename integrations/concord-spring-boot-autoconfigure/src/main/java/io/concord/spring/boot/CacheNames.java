@@ -57,7 +57,10 @@ final class CacheNames {
     private CacheNames() {}
 
     private static boolean isSetting(String name) {
-        return SETTINGS.contains(uniform(name)) || FrameworkSettings.types().keySet().stream().map(CacheNames::uniform).anyMatch(uniform(name)::equals);
+        return SETTINGS.contains(uniform(name))
+                || FrameworkSettings.types().keySet().stream()
+                        .map(CacheNames::uniform)
+                        .anyMatch(uniform(name)::equals);
     }
 
     private static String uniform(String setting) {
@@ -123,7 +126,11 @@ final class CacheNames {
 
     static Binder binder(Environment environment, BindHandler handler) {
         return new Binder(
-                sources(environment), new PropertySourcesPlaceholdersResolver(environment), null, null, new NeverHandler(handler));
+                sources(environment),
+                new PropertySourcesPlaceholdersResolver(environment),
+                null,
+                null,
+                new NeverHandler(handler));
     }
 
     /** Logs or refuses the settings whose cache cannot be told. */

@@ -49,7 +49,7 @@ record ClientConnection(
     Properties ofCaches() {
         var settings = settings();
         unknown.ofCaches().forEach(settings::putIfAbsent);
-settings.put(ConcordCaches.APPLICATION, application);
+        settings.put(ConcordCaches.APPLICATION, application);
         return settings;
     }
 

@@ -33,13 +33,14 @@ final class ClientRuntimeHints implements RuntimeHintsRegistrar {
                                 .withField("currentInterceptorIndex"));
         registerSerialization(hints, SimpleKey.class);
         registerSerialization(hints, NullValue.class);
-        
+
         Boot3.registerHints(hints, classLoader);
         hints.resources()
                 .registerPattern("META-INF/services/javax.cache.spi.CachingProvider")
                 .registerPattern("META-INF/services/io.concord.jcache.api.ValueFormatProvider")
                 .registerPattern("io/concord/transport/version.txt")
-                .registerPattern("io/concord/transport/commit.txt").registerPattern("concord.properties");
+                .registerPattern("io/concord/transport/commit.txt")
+                .registerPattern("concord.properties");
     }
 
     // Justification: Spring Framework before 7.0.6 has only the deprecated way.

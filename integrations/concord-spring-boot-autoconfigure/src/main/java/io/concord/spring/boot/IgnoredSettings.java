@@ -53,7 +53,9 @@ record IgnoredSettings(Environment environment) implements BeanPostProcessor, Pr
             return List.of();
         } catch (BindException e) {
             return e.getCause() instanceof UnboundConfigurationPropertiesException unbound
-                    ? unbound.getUnboundProperties().stream().filter(property -> !StarterSettings.isOfClient(property.getName().toString()))
+                    ? unbound.getUnboundProperties().stream()
+                            .filter(property -> !StarterSettings.isOfClient(
+                                    property.getName().toString()))
                             .map(property -> property.getName() + " (" + property.getOrigin() + ")")
                             .toList()
                     : List.of();

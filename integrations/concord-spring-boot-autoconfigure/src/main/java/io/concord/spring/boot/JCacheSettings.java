@@ -87,8 +87,7 @@ final class JCacheSettings implements BeanPostProcessor, PriorityOrdered, SmartI
             return;
         }
         warn(
-                settings.filter(name ->
-                                !name.endsWith(".preset") && !StarterSettings.isOfClient(name))
+                settings.filter(name -> !name.endsWith(".preset") && !StarterSettings.isOfClient(name))
                         .filter(name ->
                                 !(name.endsWith("statistics") && StarterSettings.disablesStatistics(environment))),
                 "JCache takes only expiry, sizes, values, contents, on-unavailable and the near cache; the rest needs @EnableCaching without spring.cache.type");

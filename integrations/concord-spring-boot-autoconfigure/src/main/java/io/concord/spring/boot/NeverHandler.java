@@ -1,14 +1,14 @@
 package io.concord.spring.boot;
 
+import io.concord.cache.internal.FrameworkSettings;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
-import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
-import io.concord.cache.internal.FrameworkSettings;
-import org.springframework.core.convert.ConversionFailedException;
 import org.springframework.boot.context.properties.bind.AbstractBindHandler;
 import org.springframework.boot.context.properties.bind.BindContext;
 import org.springframework.boot.context.properties.bind.BindHandler;
 import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.core.convert.ConversionFailedException;
 
 /** Lets Boot bind the word {@code never} to a time below {@code concord.cache}. A converter would also affect the application's properties. */
 final class NeverHandler extends AbstractBindHandler {
@@ -27,7 +27,8 @@ final class NeverHandler extends AbstractBindHandler {
     }
 
     @Override
-    public @Nullable Object onFailure(ConfigurationPropertyName name, Bindable<?> target, BindContext context, Exception error) throws Exception {
+    public @Nullable Object onFailure(
+            ConfigurationPropertyName name, Bindable<?> target, BindContext context, Exception error) throws Exception {
         if (PREFIX.isAncestorOf(name)
                 && target.getType().resolve() == Duration.class
                 && error instanceof ConversionFailedException failed

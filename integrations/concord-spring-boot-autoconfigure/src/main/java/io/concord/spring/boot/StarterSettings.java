@@ -1,32 +1,35 @@
 package io.concord.spring.boot;
 
-import java.util.Objects;
 import io.concord.cache.internal.FrameworkSettings;
-import org.springframework.boot.context.properties.bind.Bindable;
-import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
-import org.springframework.boot.context.properties.bind.Binder;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Properties;
 import java.util.Set;
 import java.util.stream.Stream;
-import java.util.Optional;
-import java.util.Map;
-import java.util.Properties;
-import org.springframework.core.env.Environment;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.boot.convert.ApplicationConversionService;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.convert.ConversionException;
+import org.springframework.core.env.Environment;
 
 /** Gives the properties below {@code concord.cache} to the client, which checks and applies them. A new setting needs no code here. */
 final class StarterSettings {
     private static final String PREFIX = ConcordCacheProperties.PREFIX;
 
     /** These settings reach a cache in its {@code CacheSettings}, which a customizer can replace. The client gets them for their origins. */
-    private static final Set<String> IN_CACHE_SETTINGS =
-            Set.of("time-to-live", "time-to-idle", "evictable", "max-entries", "max-size", "on-unavailable", "stale-max-age");
+    private static final Set<String> IN_CACHE_SETTINGS = Set.of(
+            "time-to-live", "time-to-idle", "evictable", "max-entries", "max-size", "on-unavailable", "stale-max-age");
 
     private static final Map<String, Class<?>> TYPES = FrameworkSettings.types();
 
-    private static final Bindable<Map<String, Map<String, String>>> CACHES = Bindable.of(ResolvableType.forClassWithGenerics(
-            Map.class, ResolvableType.forClass(String.class), Bindable.mapOf(String.class, String.class).getType()));
+    private static final Bindable<Map<String, Map<String, String>>> CACHES =
+            Bindable.of(ResolvableType.forClassWithGenerics(
+                    Map.class,
+                    ResolvableType.forClass(String.class),
+                    Bindable.mapOf(String.class, String.class).getType()));
 
     private final Properties settings = new Properties();
 
@@ -40,8 +43,10 @@ final class StarterSettings {
             starter.add(PREFIX, "enable-statistics", "false");
         }
         starter.addDefaults(binder);
-        binder.bind(PREFIX + ".caches", CACHES).orElseGet(Map::of).forEach((cache, texts) ->
-                texts.forEach((written, text) -> named(written).ifPresent(name -> starter.add(PREFIX + ".caches." + cache, name, text))));
+        binder.bind(PREFIX + ".caches", CACHES)
+                .orElseGet(Map::of)
+                .forEach((cache, texts) -> texts.forEach((written, text) ->
+                        named(written).ifPresent(name -> starter.add(PREFIX + ".caches." + cache, name, text))));
         return starter.settings;
     }
 
@@ -61,18 +66,20 @@ final class StarterSettings {
 
     /** Returns whether the application overrides the statistics of the preset. */
     static boolean disablesStatistics(Environment environment) {
-        return !CacheNames.binder(environment).bind(PREFIX + ".enable-statistics", Boolean.class).orElseGet(() -> true);
+        return !CacheNames.binder(environment)
+                .bind(PREFIX + ".enable-statistics", Boolean.class)
+                .orElseGet(() -> true);
     }
-
-    
 
     private void addDefaults(Binder binder) {
         var sharing = PREFIX + ".defaults.share-values";
         if (binder.bind(sharing, Boolean.class).orElseGet(() -> false)) {
-            throw new InvalidConfigurationPropertyValueException(sharing, true, "Set it for each cache whose values the application never changes.");
+            throw new InvalidConfigurationPropertyValueException(
+                    sharing, true, "Set it for each cache whose values the application never changes.");
         }
         for (var name : TYPES.keySet()) {
-            binder.bind(PREFIX + ".defaults." + name, String.class).ifBound(text -> add(PREFIX + ".defaults", name, text));
+            binder.bind(PREFIX + ".defaults." + name, String.class)
+                    .ifBound(text -> add(PREFIX + ".defaults", name, text));
         }
         // The client's variable overrides these defaults only if it arrives as a property.
         Stream.concat(TYPES.keySet().stream(), Stream.of("preset", "enable-statistics"))
@@ -82,14 +89,16 @@ final class StarterSettings {
     }
 
     private void add(String prefix, String name, String text) {
-        var marker = IN_CACHE_SETTINGS.contains(name) ? FrameworkSettings.THROUGH_FRAMEWORK : FrameworkSettings.FROM_STARTER;
+        var marker =
+                IN_CACHE_SETTINGS.contains(name) ? FrameworkSettings.THROUGH_FRAMEWORK : FrameworkSettings.FROM_STARTER;
         settings.putIfAbsent(marker + prefix + "." + name, normalized(text, TYPES.getOrDefault(name, String.class)));
     }
 
     /** Boot accepts more forms than the client, such as {@code yes} or a number of milliseconds. */
     private static String normalized(String text, Class<?> type) {
         try {
-            return Objects.toString(ApplicationConversionService.getSharedInstance().convert(text, type), "");
+            return Objects.toString(
+                    ApplicationConversionService.getSharedInstance().convert(text, type), "");
         } catch (ConversionException leftToTheClient) {
             return text;
         }

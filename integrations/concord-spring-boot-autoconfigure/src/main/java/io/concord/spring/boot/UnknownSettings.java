@@ -29,7 +29,7 @@ record UnknownSettings(Properties settings, Properties ofCaches) {
         for (var source : CacheNames.sources(environment)) {
             names(source, known).forEach(name -> put(settings, source, name, environment));
         }
-        
+
         joinList("exact-keys", settings, environment);
         joinList("cache-names", settings, environment);
         return new UnknownSettings(settings, StarterSettings.in(environment));

@@ -1,28 +1,29 @@
 package io.concord.spring.boot;
 
-import io.concord.embedded.EmbeddedConcord;
-import io.concord.spring.ConcordSpringCache;
-import io.concord.spring.CacheSettings;
-import org.junit.jupiter.api.Test;
-import io.concord.embedded.ConcordTest;
-import org.springframework.context.ApplicationContext;
-import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import javax.cache.configuration.MutableConfiguration;
-import org.junit.jupiter.params.provider.ValueSource;
-import java.time.Duration;
-import java.util.function.Function;
-import org.junit.jupiter.params.provider.CsvSource;
-import java.util.List;
-import java.util.stream.Stream;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.concord.jcache.api.Values;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
-import javax.cache.CacheManager;
+
+import io.concord.embedded.ConcordTest;
+import io.concord.embedded.EmbeddedConcord;
+import io.concord.jcache.api.Values;
+import io.concord.spring.CacheSettings;
 import io.concord.spring.ConcordCacheManager;
+import io.concord.spring.ConcordSpringCache;
 import io.concord.spring.Fallback;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import javax.cache.CacheManager;
+import javax.cache.configuration.MutableConfiguration;
 import javax.cache.expiry.EternalExpiryPolicy;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.ApplicationContext;
 
 /** A cache applies its times and limits, and tells them with their origins. */
 @ConcordTest
@@ -47,7 +48,9 @@ class EffectiveSettingsTest {
         "cache.defaults.max-size=1KB, max-size, 1024 (concord.cache.defaults.max-size)"
     })
     void a_cache_tells_each_value_with_its_origin(String settings, String name, String expected) {
-        application(settings).run(context -> assertThat(books(context).getEffectiveSettings().get(name)).hasToString(expected));
+        application(settings)
+                .run(context -> assertThat(books(context).getEffectiveSettings().get(name))
+                        .hasToString(expected));
     }
 
     @Test
@@ -63,20 +66,23 @@ class EffectiveSettingsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {
-        "cache.caches.*s.time-to-idle=30m",
-        "cache.defaults.time-to-live=70m cache.defaults.time-to-idle=30m",
-        "cache.defaults.time-to-live=70m cache.caches.*s.time-to-idle=30m client.preset=none client.values=local",
-        "client.caches.*.time-to-live=70m client.caches.*.time-to-idle=30m client.preset=none client.values=local"
-    })
+    @ValueSource(
+            strings = {
+                "cache.caches.*s.time-to-idle=30m",
+                "cache.defaults.time-to-live=70m cache.defaults.time-to-idle=30m",
+                "cache.defaults.time-to-live=70m cache.caches.*s.time-to-idle=30m client.preset=none client.values=local",
+                "client.caches.*.time-to-live=70m client.caches.*.time-to-idle=30m client.preset=none client.values=local"
+            })
     void local_values_expire_by_both_times(String settings, EmbeddedConcord store) {
         application(settings + WAITING).run(context -> {
-            var pages = context.getBean(CacheManager.class).createCache("pages", new MutableConfiguration<>().setStoreByValue(false));
+            var pages = context.getBean(CacheManager.class)
+                    .createCache("pages", new MutableConfiguration<>().setStoreByValue(false));
             for (var key : List.of("popular", "idle")) {
                 books(context).put(key, "Dune");
                 pages.put(key, "welcome");
             }
-            Function<String, List<Boolean>> hits = key -> List.of(books(context).get(key) != null, pages.get(key) != null);
+            Function<String, List<Boolean>> hits =
+                    key -> List.of(books(context).get(key) != null, pages.get(key) != null);
 
             for (int read = 0; read < 2; read++) {
                 store.advance(Duration.ofMinutes(25));
@@ -90,24 +96,32 @@ class EffectiveSettingsTest {
 
     @Test
     void never_and_an_explicit_eternal_policy_override_the_defaults(EmbeddedConcord store) {
-        application("cache.defaults.time-to-live=1m cache.caches.books.time-to-live=never" + WAITING).run(context -> {
-            var pages = context.getBean(CacheManager.class).createCache("pages",
-                    new MutableConfiguration<>().setStoreByValue(false).setExpiryPolicyFactory(EternalExpiryPolicy::new));
-            books(context).put(1, "Dune");
-            pages.put(1, "welcome");
+        application("cache.defaults.time-to-live=1m cache.caches.books.time-to-live=never" + WAITING)
+                .run(context -> {
+                    var pages = context.getBean(CacheManager.class)
+                            .createCache(
+                                    "pages",
+                                    new MutableConfiguration<>()
+                                            .setStoreByValue(false)
+                                            .setExpiryPolicyFactory(EternalExpiryPolicy::new));
+                    books(context).put(1, "Dune");
+                    pages.put(1, "welcome");
 
-            store.advance(Duration.ofHours(2));
+                    store.advance(Duration.ofHours(2));
 
-            assertThat(books(context).get(1, String.class)).isEqualTo("Dune");
-            assertThat(pages.get(1)).isEqualTo("welcome");
-            assertThat(books(context).getSettings().timeToLive()).isEmpty();
-        });
+                    assertThat(books(context).get(1, String.class)).isEqualTo("Dune");
+                    assertThat(pages.get(1)).isEqualTo("welcome");
+                    assertThat(books(context).getSettings().timeToLive()).isEmpty();
+                });
     }
 
     @Test
     void both_times_as_the_default_of_shared_values_stop_the_start() {
         application("client.preset=none cache.defaults.time-to-live=1h cache.defaults.time-to-idle=1m")
-                .run(context -> assertThat(context).getFailure().rootCause().hasMessageContainingAll("not both", "concord.cache.defaults.time-to-idle"));
+                .run(context -> assertThat(context)
+                        .getFailure()
+                        .rootCause()
+                        .hasMessageContainingAll("not both", "concord.cache.defaults.time-to-idle"));
     }
 
     @Test
@@ -115,16 +129,25 @@ class EffectiveSettingsTest {
         var visible = CacheSettings.DEFAULTS.with("contents", "visible");
 
         application("cache.defaults.contents=private")
-                .withBean(ConcordCacheManagerBuilderCustomizer.class, () -> builder -> builder.withCache("books", visible))
-                .run(context -> assertThat(books(context).getEffectiveSettings().get("contents")).hasToString("visible (application)"));
-        assertThatIllegalArgumentException().isThrownBy(() -> visible.with("ttl", "1h")).withMessageContaining("time-to-live");
-        assertThatIllegalArgumentException().isThrownBy(() -> visible.with("time-to-idle", "soon")).withMessageContaining("or never");
+                .withBean(
+                        ConcordCacheManagerBuilderCustomizer.class,
+                        () -> builder -> builder.withCache("books", visible))
+                .run(context -> assertThat(books(context).getEffectiveSettings().get("contents"))
+                        .hasToString("visible (application)"));
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> visible.with("ttl", "1h"))
+                .withMessageContaining("time-to-live");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> visible.with("time-to-idle", "soon"))
+                .withMessageContaining("or never");
     }
 
     private static ApplicationContextRunner application(String settings) {
         return Applications.withCaching()
                 .withPropertyValues("concord.cache.preset=local")
-                .withPropertyValues(Stream.of(settings.split(" ", -1)).map("concord."::concat).toArray(String[]::new));
+                .withPropertyValues(Stream.of(settings.split(" ", -1))
+                        .map("concord."::concat)
+                        .toArray(String[]::new));
     }
 
     private static ConcordSpringCache books(ApplicationContext context) {

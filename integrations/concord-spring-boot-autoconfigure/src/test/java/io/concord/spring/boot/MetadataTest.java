@@ -1,10 +1,10 @@
 package io.concord.spring.boot;
 
-import io.concord.settings.CacheSetting;
-import io.concord.settings.SettingSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.concord.settings.CacheSetting;
 import io.concord.settings.ClientKey;
+import io.concord.settings.SettingSource;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import java.io.IOException;
@@ -45,11 +45,13 @@ class MetadataTest {
         var expected = Stream.of(
                         Arrays.stream(ClientKey.values()).map(ClientKey::key),
                         names("concord.cache", ConcordCacheProperties.class),
-CacheSetting.of(SettingSource.FRAMEWORK).stream().map(setting -> "concord.cache.defaults." + setting),
+                        CacheSetting.of(SettingSource.FRAMEWORK).stream()
+                                .map(setting -> "concord.cache.defaults." + setting),
                         names("concord.config", ConcordConfigProperties.class),
                         names("concord.health", ConcordHealthProperties.class),
                         Stream.of("management.health.concord.enabled"))
-                .flatMap(names -> names).distinct()
+                .flatMap(names -> names)
+                .distinct()
                 .toList();
 
         assertThat(properties)
@@ -77,7 +79,8 @@ CacheSetting.of(SettingSource.FRAMEWORK).stream().map(setting -> "concord.cache.
         hints.stream()
                 .filter(hint -> hint.getString("name").matches(names))
                 .flatMap(hint -> hint.getJsonArray("values").getValuesAs(JsonObject.class).stream())
-                .forEach(value -> assertThat(parser.apply(value.getString("value"))).isPresent());
+                .forEach(value ->
+                        assertThat(parser.apply(value.getString("value"))).isPresent());
     }
 
     @Test

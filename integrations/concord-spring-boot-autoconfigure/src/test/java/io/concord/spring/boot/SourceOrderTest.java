@@ -43,7 +43,8 @@ class SourceOrderTest {
             "values", List.of("local", "shared"),
             "evictable", List.of("true", "false"));
 
-    private static final List<String> ONLY_FOR_ONE_CACHE = List.of("time-to-live", "max-entries", "max-size", "evictable");
+    private static final List<String> ONLY_FOR_ONE_CACHE =
+            List.of("time-to-live", "max-entries", "max-size", "evictable");
 
     private enum Source {
         CLIENT_NAME,
@@ -62,7 +63,14 @@ class SourceOrderTest {
     private static final List<Round> ROUNDS = List.of(
             new Round(
                     "concord.cache.preset=local",
-                    List.of("time-to-live", "max-entries", "max-size", "on-unavailable", "stale-max-age", "contents", "put-after-miss")),
+                    List.of(
+                            "time-to-live",
+                            "max-entries",
+                            "max-size",
+                            "on-unavailable",
+                            "stale-max-age",
+                            "contents",
+                            "put-after-miss")),
             new Round("concord.client.values=shared", List.of("time-to-live", "max-entries", "max-size", "near-cache")),
             new Round("concord.cache.preset=none", List.of("values", "evictable")));
 
@@ -76,7 +84,8 @@ class SourceOrderTest {
                 for (var second : sources.subList(sources.indexOf(first) + 1, sources.size())) {
                     var plain = Applications.withCaching().withPropertyValues(round.common());
                     with(with(plain, first, round, 0), second, round, 1).run(context -> {
-                        var books = requireNonNull(context.getBean(ConcordCacheManager.class).getConcordCache("books"));
+                        var books = requireNonNull(
+                                context.getBean(ConcordCacheManager.class).getConcordCache("books"));
                         results.add(round.settings().stream()
                                 .map(name -> effective(books, name))
                                 .collect(Collectors.joining(" ", first + " and " + second + ": ", "")));
@@ -92,10 +101,12 @@ class SourceOrderTest {
         return requireNonNull(cache.getEffectiveSettings().get(name)).value();
     }
 
-    private static ApplicationContextRunner with(ApplicationContextRunner application, Source source, Round round, int side) {
+    private static ApplicationContextRunner with(
+            ApplicationContextRunner application, Source source, Round round, int side) {
         var values = round.settings().stream()
                 .filter(name -> source != Source.CLIENT_ALL || !ONLY_FOR_ONE_CACHE.contains(name))
-                .collect(Collectors.toMap(name -> name, name -> requireNonNull(VALUES.get(name)).get(side)));
+                .collect(Collectors.toMap(
+                        name -> name, name -> requireNonNull(VALUES.get(name)).get(side)));
         return switch (source) {
             case CLIENT_NAME -> application.withPropertyValues(below("concord.client.caches.books.", values));
             case CLIENT_PATTERN -> application.withPropertyValues(below("concord.client.caches.b*.", values));
@@ -105,11 +116,17 @@ class SourceOrderTest {
             case BOOT_DEFAULTS -> application.withPropertyValues(below("concord.cache.defaults.", values));
             case BUILDER ->
                 application.withBean(
-                        ConcordCacheManagerBuilderCustomizer.class, () -> builder -> builder.cacheDefaults(inCode(values)));
+                        ConcordCacheManagerBuilderCustomizer.class,
+                        () -> builder -> builder.cacheDefaults(inCode(values)));
             case CREATOR ->
-                application.with(Moved.JCACHE_MANAGER_CUSTOMIZER.bean("books", arguments -> ((CacheManager) arguments[0])
-                        .createCache("books", new MutableConfiguration<>()
-                                .setExpiryPolicyFactory(ModifiedExpiryPolicy.factoryOf(new javax.cache.expiry.Duration(TimeUnit.MINUTES, 2))))));
+                application.with(Moved.JCACHE_MANAGER_CUSTOMIZER.bean(
+                        "books",
+                        arguments -> ((CacheManager) arguments[0])
+                                .createCache(
+                                        "books",
+                                        new MutableConfiguration<>()
+                                                .setExpiryPolicyFactory(ModifiedExpiryPolicy.factoryOf(
+                                                        new javax.cache.expiry.Duration(TimeUnit.MINUTES, 2))))));
         };
     }
 

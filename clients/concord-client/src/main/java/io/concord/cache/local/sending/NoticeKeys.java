@@ -18,12 +18,12 @@ public final class NoticeKeys {
     /** The digest of each name. An empty map stands for all keys. */
     private final Map<LeasedValues, Map<Integer, Long>> byCache = new LinkedHashMap<>();
 
-    /** @param names empty for all keys */
+    /** Adds names of a cache. An empty collection stands for all keys. */
     public void add(LeasedValues cache, Collection<Integer> names) {
         add(cache, names, Invalidated.Slot.NO_DIGEST);
     }
 
-    /** @param digest belongs to the first name. A name that is added with two digests has none */
+    /** The digest belongs to the first name. A name that is added with two digests has none. */
     public void add(LeasedValues cache, Collection<Integer> names, long digest) {
         var known = byCache.get(cache);
         if (known == null || names.isEmpty()) {

@@ -3,6 +3,7 @@ package io.concord.cache.local.sending;
 import io.concord.cache.local.values.LeasedValues;
 import io.concord.cache.store.Scope;
 import java.util.List;
+
 /** A cache whose planned evictions the {@link Notifier} can announce. */
 public interface NoticeSource {
     LeasedValues values();

@@ -1,9 +1,9 @@
 package io.concord.cache.local.sending;
 
-import io.concord.cache.local.subscription.Subscriber;
 import io.concord.cache.local.subscription.CatchUp;
-import io.concord.cache.local.values.LeasedValues;
+import io.concord.cache.local.subscription.Subscriber;
 import io.concord.cache.local.subscription.SubscriberState.Sent;
+import io.concord.cache.local.values.LeasedValues;
 import io.concord.core.operation.Notice;
 import io.concord.core.operation.Outcome;
 import io.concord.core.operation.Subscribe;

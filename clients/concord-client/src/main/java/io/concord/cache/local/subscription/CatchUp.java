@@ -1,7 +1,7 @@
 package io.concord.cache.local.subscription;
 
-import io.concord.cache.local.values.LeasedValues;
 import io.concord.cache.local.subscription.SubscriberState.Sent;
+import io.concord.cache.local.values.LeasedValues;
 import io.concord.cache.operation.NamespaceOpening;
 import io.concord.core.operation.Subscribe;
 import io.concord.jcache.api.RefusedException;

@@ -1,7 +1,7 @@
 package io.concord.cache.local.subscription;
 
-import io.concord.cache.local.values.LeasedValues;
 import io.concord.cache.local.values.CacheCursor;
+import io.concord.cache.local.values.LeasedValues;
 import io.concord.cache.operation.NamespaceOpening;
 import io.concord.core.operation.DataOutcome;
 import io.concord.core.operation.Subscribe;

@@ -1,8 +1,8 @@
 package io.concord.cache.local.subscription;
 
+import io.concord.cache.local.values.CacheCursor.Mode;
 import io.concord.cache.local.values.LeasedValues;
 import io.concord.cache.local.values.SubscriberSafeguard;
-import io.concord.cache.local.values.CacheCursor.Mode;
 import io.concord.core.model.Namespace;
 import io.concord.core.operation.Invalidated;
 import io.concord.core.operation.PolledCache;

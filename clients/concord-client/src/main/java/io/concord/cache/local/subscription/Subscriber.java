@@ -1,10 +1,10 @@
 package io.concord.cache.local.subscription;
 
-import io.concord.cache.local.values.LeasedValues;
+import io.concord.cache.local.subscription.SubscriberState.Sent;
 import io.concord.cache.local.values.CacheCursor;
+import io.concord.cache.local.values.LeasedValues;
 import io.concord.cache.local.values.SubscriberLease;
 import io.concord.cache.local.values.SubscriberSafeguard;
-import io.concord.cache.local.subscription.SubscriberState.Sent;
 import io.concord.cache.near.Alarm;
 import io.concord.core.model.Namespace;
 import io.concord.core.operation.Outcome;

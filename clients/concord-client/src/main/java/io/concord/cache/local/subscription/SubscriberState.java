@@ -1,7 +1,7 @@
 package io.concord.cache.local.subscription;
 
-import io.concord.cache.local.values.LeasedValues;
 import io.concord.cache.local.values.CacheCursor;
+import io.concord.cache.local.values.LeasedValues;
 import io.concord.cache.local.values.SubscriberLease;
 import io.concord.cache.local.values.SubscriberSafeguard;
 import io.concord.cache.near.SlowClientBackoff;

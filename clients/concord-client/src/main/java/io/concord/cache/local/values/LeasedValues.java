@@ -1,6 +1,5 @@
 package io.concord.cache.local.values;
 
-import io.concord.core.model.Entry;
 import io.concord.cache.statistics.CacheActivity;
 import io.concord.core.model.Key;
 import io.concord.core.model.Namespace;
@@ -33,7 +32,8 @@ public final class LeasedValues implements NearCacheStatistics {
     public static final int ANY_TAG = 1;
 
     /** Applications can have configured this name. */
- public static final System.Logger LOG = System.getLogger("io.concord.cache.local.Subscription");
+    public static final System.Logger LOG = System.getLogger("io.concord.cache.local.Subscription");
+
     private static final int EXPIRIES_PER_TICK_MAX = 4_096;
     private static final int OWN_CHANGES_MAX = 1_024;
 
@@ -63,7 +63,8 @@ public final class LeasedValues implements NearCacheStatistics {
     private volatile boolean isClosed;
     private long usedNanos;
 
-    public LeasedValues(Namespace namespace, long entriesMax, AtomicLong oldestLoad, Set<SubscriberSafeguard> safeguards) {
+    public LeasedValues(
+            Namespace namespace, long entriesMax, AtomicLong oldestLoad, Set<SubscriberSafeguard> safeguards) {
         this.namespace = namespace;
         this.values = new LocalMap(entriesMax);
         this.oldestLoad = oldestLoad;

@@ -1,14 +1,14 @@
 package io.concord.cache.local.subscription;
 
-import io.concord.cache.local.SimulatedMembers;
-import io.concord.cache.local.SimulatedConnection;
-import io.concord.cache.local.Bug;
-import io.concord.cache.local.World;
-import io.concord.cache.local.values.LeasedValues;
-import io.concord.cache.local.values.SubscriberSafeguard;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.concord.cache.local.Bug;
+import io.concord.cache.local.SimulatedConnection;
+import io.concord.cache.local.SimulatedMembers;
+import io.concord.cache.local.World;
+import io.concord.cache.local.values.LeasedValues;
+import io.concord.cache.local.values.SubscriberSafeguard;
 import io.concord.core.format.FormatLevel;
 import io.concord.core.model.Namespace;
 import io.concord.core.operation.Invalidated;
