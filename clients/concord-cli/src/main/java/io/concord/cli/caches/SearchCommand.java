@@ -36,7 +36,7 @@ abstract class SearchCommand extends CacheSubcommand {
                 .with(QueryParameters.LIMIT, limit);
     }
 
-    /** Warns of the places that a search did not cover, and returns whether it covered all. */
+    /** Warns of silent instances and of a search that ran out of time. Returns true if there was neither. */
     boolean checkCoverage(JsonObject found) {
         var silent = CacheText.instances(found, "unanswered");
         if (!silent.isEmpty()) {
@@ -44,17 +44,20 @@ abstract class SearchCommand extends CacheSubcommand {
                     .warn("these instances gave no complete answer, and may have other values: "
                             + Escaped.text(silent));
         }
+        boolean isIncomplete = found.getBoolean("incomplete", false);
+        if (isIncomplete) {
+            terminal().warn("the search ran out of time, so more values may match");
+        }
+        return silent.isEmpty() && !isIncomplete;
+    }
+
+    void warnOfPrivateCaches(JsonObject found) {
         var hidden = CacheText.list(found, "private");
         if (!hidden.isEmpty()) {
             terminal()
                     .warn("these caches are private, so their instances show no keys and values: "
                             + Escaped.text(hidden));
         }
-        boolean isIncomplete = found.getBoolean("incomplete", false);
-        if (isIncomplete) {
-            terminal().warn("the search ran out of time, so more values may match");
-        }
-        return silent.isEmpty() && !isIncomplete;
     }
 
     static String place(JsonObject entry) {
@@ -98,6 +101,7 @@ abstract class SearchCommand extends CacheSubcommand {
                             : table(entries));
             var found = answer.json();
             checkCoverage(found);
+            warnOfPrivateCaches(found);
             if (found.getBoolean("more")) {
                 terminal().warn("the list is not complete; give a longer text, --cache or a higher --limit");
             }
@@ -124,7 +128,7 @@ abstract class SearchCommand extends CacheSubcommand {
     @Command(
             name = "get",
             description = "Shows the fields of a cached value, with secrets hidden.",
-            exitCodeList = "7:the cache does not exist, or the key is not cached")
+            exitCodeList = "7:the cache does not exist or is private, or the key is not cached")
     static final class Get extends SearchCommand {
         private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{N}_.@-]{1,64}");
         private static final int CANDIDATES_MAX = 1_000;
@@ -162,11 +166,18 @@ abstract class SearchCommand extends CacheSubcommand {
             if (isCut && matches(found).isEmpty() && !word.equals(key)) {
                 found = sendToInstances(searchFor(key, cache, CANDIDATES_MAX)).json();
             }
-            boolean isCovered = checkCoverage(found);
+            int exitCode = checkCoverage(found) ? ExitCodes.NOT_FOUND : ExitCodes.UNAVAILABLE;
             var rows = matches(found);
+            if (rows.isEmpty() && !CacheText.list(found, "private").isEmpty()) {
+                throw new CommandFailure(
+                        exitCode,
+                        "the cache '" + cache + "' is private, so its instances show no keys and values;"
+                                + " to see them, set contents=visible for this cache in the application");
+            }
+            warnOfPrivateCaches(found);
             if (rows.isEmpty()) {
                 throw new CommandFailure(
-                        isCovered ? ExitCodes.NOT_FOUND : ExitCodes.UNAVAILABLE,
+                        exitCode,
                         "the key '" + key + "' was not found in '" + cache + "'; give the whole key"
                                 + (isCut ? " with its quotes and brackets" : "")
                                 + ", as this shows it: concord cache find " + ShellText.quote(word));

@@ -157,6 +157,28 @@ class CacheCommandTest {
         }
     }
 
+    @Test
+    void get_says_only_that_a_private_cache_is_private() {
+        var settings = new Properties();
+        settings.setProperty("concord.client.timeout-millis", "30000");
+        settings.setProperty("concord.client.values", "local");
+        settings.setProperty("concord.client.contents", "private");
+        try (var manager = new ConcordCachingProvider()
+                .getCacheManager(URI.create(shell.store().address()), null, settings)) {
+            ConcordCache<?, ?> cache =
+                    manager.createCache("prices", new MutableConfiguration<>()).unwrap(ConcordCache.class);
+            cache.results(failure -> {}).get("tea", () -> 9);
+            await().atMost(Duration.ofSeconds(60)).until(() -> out("cache list").contains("private"));
+
+            assertThat(shell.piped("", "cache get prices tea")).isEqualTo(ExitCodes.NOT_FOUND);
+
+            assertThat(shell.err.toString())
+                    .containsOnlyOnce("private")
+                    .contains("the cache 'prices' is private", "contents=visible")
+                    .doesNotContain("not found", "cache find");
+        }
+    }
+
     private int typing(String answer, String... words) {
         var keyboard = new BufferedReader(new StringReader(answer + "\n"));
         var terminal = new Terminal(
