@@ -22,21 +22,21 @@ import org.springframework.cache.support.AbstractValueAdaptingCache;
 import org.springframework.util.ClassUtils;
 
 /**
- * A Spring cache in a Concord cluster, shared by all JVMs that use the cluster. {@code putIfAbsent} is atomic, and {@code clear}
- * is a single operation of the cluster. Safe for concurrent use.
+ * A Spring cache whose evictions reach all JVMs that use a Concord cluster. If a key changes during its load, the loaded value
+ * is returned but not stored. See {@code docs/caches/cache-consistency.md}. Safe for concurrent use.
  *
- * <p>If {@code get} or {@code retrieve} have a loader, one caller loads the value for all JVMs. If the key changes during a load,
- * the loaded value is returned but not stored. See {@code docs/caches/cache-consistency.md}.
+ * <p>With {@link #isLocal local values}, each JVM keeps and loads its own objects, for any key. If {@code get} or {@code retrieve}
+ * have a loader, the callers in one JVM share a load. {@code putIfAbsent} is atomic only within one JVM.
  *
- * <p>A key that cannot be stored, such as an object without {@code equals}, is never cached: reads miss, and puts and evictions
- * do nothing. Only {@code putIfAbsent} throws {@link io.concord.jcache.api.UnsupportedKeyException}.
+ * <p>With shared values, the cluster keeps the entries, and one caller runs the loader for all JVMs. {@code putIfAbsent} and
+ * {@code clear} are atomic in the cluster. See {@code docs/shared/when-to-share.md}.
  *
- * <p>{@code retrieve} waits for the cluster only in a thread's transaction, and for a method of {@code @Async}. Otherwise, code that
- * depends on its result runs on the manager's executor. All other methods
- * wait for the cluster, at most {@code concord.client.timeout-millis}, unless {@link CacheSettings#awaitWrites} says otherwise.
+ * <p>A shared cache skips a key that it cannot store, such as an object without {@code equals}: reads miss, and puts store
+ * nothing. Only {@code putIfAbsent} throws {@link io.concord.jcache.api.UnsupportedKeyException}.
  *
- * <p>With {@link #isLocal local values}, each JVM keeps and loads its own objects, for any key. See {@code
- * docs/shared/when-to-share.md}.
+ * <p>A read of a local value normally needs no request. If {@code retrieve} needs one, it waits only in a thread's transaction, and
+ * for a method of {@code @Async}. Otherwise, code that depends on its result runs on the manager's executor. All other methods
+ * wait for their requests, at most {@code concord.client.timeout-millis}, unless {@link CacheSettings#awaitWrites} says otherwise.
  */
 public class ConcordSpringCache extends AbstractValueAdaptingCache {
     final MethodCache methods;

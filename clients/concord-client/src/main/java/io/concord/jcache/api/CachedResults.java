@@ -54,7 +54,10 @@ public interface CachedResults {
     /** Returns the value, or null for a miss. */
     @Nullable Object get(Object key);
 
-    /** Returns the value. After a miss, one caller of all instances runs its loader, on its own thread. */
+    /**
+     * Returns the value. After a miss, one caller runs its loader, on its own thread. With local values, the callers in this instance
+     * share that load. With shared values, the callers in all instances share it.
+     */
     Object get(Object key, Supplier<Object> loader);
 
     /** Completes with the value, or with null for a miss. */
@@ -112,7 +115,7 @@ public interface CachedResults {
         return put(key, value, tags);
     }
 
-    /** Completes with the existing value, or with null if this one is now stored. */
+    /** Completes with the existing value, or with null if this one is now stored. With local values, it is atomic only in this instance. */
     CompletionStage<@Nullable Object> putIfAbsent(Object key, Object value);
 
     /** Completes with whether there was an entry. */
