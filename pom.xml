@@ -966,7 +966,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- For bin/concord and for installing the libraries: builds without tests, checks, sources, Javadoc and concord.jar. -->
+    <!-- For bin/concord and for installing the libraries: builds without tests, checks, Javadoc and concord.jar. -->
     <profile>
       <id>quick</id>
       <properties>
@@ -974,7 +974,7 @@
         <contract-tests.skip>true</contract-tests.skip>
         <enforcer.skip>true</enforcer.skip>
         <jacoco.skip>true</jacoco.skip>
-        <maven.source.skip>true</maven.source.skip>
+        <maven.source.skip>${maven.deploy.skip}</maven.source.skip>
         <maven.javadoc.skip>true</maven.javadoc.skip>
         <runnable-jar.skip>true</runnable-jar.skip>
       </properties>
@@ -987,19 +987,25 @@
                 <compilerArgs combine.self="override">
                   <arg>-parameters</arg>
                 </compilerArgs>
+                <!-- Saves the download of Error Prone. The modules for Spring Boot still add their processors. -->
                 <annotationProcessorPaths combine.self="override"/>
-                <proc>none</proc>
               </configuration>
-              <executions>
-                <execution>
-                  <id>default-compile</id>
-                  <configuration combine.self="override"/>
-                </execution>
-              </executions>
             </plugin>
           </plugins>
         </pluginManagement>
         <plugins>
+          <!-- Runs after "package", because bin/concord needs no sources. -->
+          <plugin>
+            <artifactId>maven-source-plugin</artifactId>
+            <executions>
+              <execution>
+                <phase>verify</phase>
+                <goals>
+                  <goal>jar-no-fork</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
           <!-- Without its records the compiler runs again in the next build, which then checks the code. -->
           <plugin>
             <artifactId>maven-clean-plugin</artifactId>
