@@ -112,6 +112,35 @@
       </resource>
     </resources>
     <plugins>
+      <!-- Records the commit for ClientBuild. It runs git only if the root of the sources has ".git". -->
+      <plugin>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>commit</id>
+            <phase>generate-resources</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <property file="${project.basedir}/../../.mvn/archive.properties"/>
+                <apply executable="git" dir="${project.basedir}/../.." failifexecutionfails="false" outputproperty="checkout.commit"
+                       errorproperty="checkout.error" type="both" addsourcefile="false">
+                  <arg line="--git-dir=.git rev-parse HEAD"/>
+                  <fileset dir="${project.basedir}/../.." includes=".git" defaultexcludes="false"/>
+                </apply>
+                <concat destfile="${project.build.outputDirectory}/io/concord/transport/commit.txt">
+                  <string value="${archive.commit} ${checkout.commit} unknown"/>
+                  <filterchain>
+                    <replaceregex pattern=".*?([0-9a-f]{8}|unknown).*" replace="\1"/>
+                  </filterchain>
+                </concat>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>

@@ -132,7 +132,14 @@ class ClientJarIT {
         var command = new ArrayList<>(List.of(program));
         command.addAll(List.of(endpoint, token));
 
-        assertThat(run(command).lines()).containsExactly("report finished");
+        assertThat(withoutVersion(run(command))).containsExactly("report finished");
+    }
+
+    /** Leaves out the log record with the client's version, which the JDK prints as two lines. */
+    private static List<String> withoutVersion(String output) {
+        return output.lines()
+                .filter(line -> !line.contains("ClientBuild") && !line.endsWith("opens a connection"))
+                .toList();
     }
 
     private static String path(Path... jars) {
@@ -153,7 +160,8 @@ class ClientJarIT {
             command.add("concord+http://" + absent + "/");
             var lines = run(command);
 
-            assertThat(lines.lines())
+            assertThat(lines).containsPattern("Concord client \\d\\S+ \\(commit \\w+\\) opens a connection");
+            assertThat(withoutVersion(lines))
                     .hasSize(3)
                     .contains("provider io.concord.jcache.ConcordCachingProvider", "opened users")
                     .anyMatch(line ->

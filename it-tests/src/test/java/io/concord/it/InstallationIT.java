@@ -36,7 +36,7 @@ class InstallationIT {
 
     @Test
     void the_command_prints_its_version_and_help() throws Exception {
-        assertThat(concord("--version").text()).matches("concord \\d+\\.\\d+\\.\\d+\\S*\n");
+        assertThat(concord("--version").text()).matches("concord \\d+\\.\\d+\\.\\d+\\S* \\(commit \\w+\\)\n");
         var help = concord("help");
         assertThat(help.exitCode()).isZero();
         assertThat(help.text()).contains("backup", "status", "txn");

@@ -41,6 +41,7 @@ import io.concord.cli.transfer.CopyCommand;
 import io.concord.cli.transfer.ExportCommand;
 import io.concord.cli.transfer.ImportCommand;
 import io.concord.cli.transfer.MoveCommand;
+import io.concord.transport.ClientBuild;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.InputStream;
@@ -50,7 +51,6 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
 import picocli.AutoComplete.GenerateCompletion;
@@ -209,8 +209,7 @@ public final class Concord extends CommandGroup {
 
     /** Completes this command and all its subcommands: the terminal, the input, the exit codes in the help, and the version. */
     private static void complete(CommandLine line, Terminal terminal, StandardInput in) {
-        var version = Concord.class.getPackage().getImplementationVersion();
-        line.getCommandSpec().version("concord " + Objects.requireNonNullElse(version, "(not packaged)"));
+        line.getCommandSpec().version("concord " + ClientBuild.DESCRIPTION);
         if (line.getCommand() instanceof TerminalCommand command) {
             command.prepare(terminal);
             command.readFrom(in);

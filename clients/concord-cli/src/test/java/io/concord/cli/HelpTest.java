@@ -108,7 +108,7 @@ class HelpTest {
     void every_command_prints_the_version(CommandHelp command) {
         assertThat(run(command, "--version")).isZero();
 
-        assertThat(OUT.toString()).startsWith("concord ");
+        assertThat(OUT.toString()).matches("concord \\d\\S+ \\(commit ([0-9a-f]{8}|unknown)\\)\\R");
     }
 
     @ParameterizedTest

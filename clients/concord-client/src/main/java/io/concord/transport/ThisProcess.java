@@ -2,7 +2,6 @@ package io.concord.transport;
 
 import io.concord.core.protocol.client.ClientInstance;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -25,7 +24,7 @@ final class ThisProcess {
                         program(System.getProperty("sun.java.command", "java"))),
                 first(System.getenv("HOSTNAME"), System.getenv("COMPUTERNAME"), linuxHost()),
                 ProcessHandle.current().pid(),
-                version());
+                ClientBuild.VERSION);
     }
 
     /** Returns the name of the jar or the main class. The arguments can have secrets. */
@@ -48,14 +47,6 @@ final class ThisProcess {
             return first(lines.readLine());
         } catch (IOException | SecurityException otherSystem) {
             return "";
-        }
-    }
-
-    private static String version() {
-        try (var in = ThisProcess.class.getResourceAsStream("version.txt")) {
-            return in == null ? "unknown" : new String(in.readAllBytes(), StandardCharsets.UTF_8).strip();
-        } catch (IOException e) {
-            return "unknown";
         }
     }
 }
