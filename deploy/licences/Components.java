@@ -19,6 +19,8 @@ import java.util.zip.ZipInputStream;
  * Writes the directory {@code licences} of a release: its components as text and in CycloneDX, and their licences. The components
  * come from the jars of the release. Ends with 1 if the licence of one is not known.
  *
+ * <p>CycloneDX's Maven plugin lists only Maven's dependencies, so it would miss the console's npm packages and Open Liberty.
+ *
  * <p>Arguments: the directory with {@code libraries.txt}, the unpacked release, its version, and the plain jar of the command line.
  * The class path of that jar names the libraries that {@code concord.jar} combines.
  */
