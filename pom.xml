@@ -9,7 +9,7 @@
   <version>${revision}</version>
   <packaging>pom</packaging>
   <name>Concord</name>
-  <description>A strongly consistent, replicated key-value store for Java shops</description>
+  <description>A consistent cache for Java applications, and a replicated key-value store</description>
   <url>${publish.homepage}</url>
 
   <licenses>
