@@ -15,6 +15,7 @@ import io.concord.settings.IllegalSettingsException;
 import io.concord.settings.NearSettings;
 import io.concord.settings.SettingLayer;
 import io.concord.settings.SettingSource;
+import io.concord.transport.ClientBuild;
 import io.concord.transport.HttpStoreConnection;
 import io.concord.transport.StoreConnection;
 import java.time.Duration;
@@ -72,6 +73,10 @@ record ManagerEnvironment(
         var settings =
                 ClientSettings.read(isForeign ? ClientSettings.DEFAULT_URI : key.uri(), properties, key.classLoader());
         var file = isForeign ? new ForeignUri(key.uri(), key.classLoader()).read(settings) : EhcacheFile.NONE;
+        // An embedded store leaves no line in the log of its host.
+        if (settings.embedded().isEmpty()) {
+            ClientBuild.logConnection();
+        }
         var values = settings.values();
         var serial = SerialSettings.defaults()
                 .withFilter(values.serialFilter())

@@ -14,7 +14,7 @@ public final class ClientBuild {
 
     private ClientBuild() {}
 
-    static void logConnection() {
+    public static void logConnection() {
         var log = System.getLogger(ClientBuild.class.getName());
         log.log(System.Logger.Level.INFO, "Concord client " + DESCRIPTION + " opens a connection");
     }

@@ -83,10 +83,6 @@ public final class HttpStoreConnection implements StoreConnection, Suspendable {
             @Nullable EmbeddedLink link,
             boolean hasCaches,
             Function<Failure, ? extends RuntimeException> exceptions) {
-        // An embedded store leaves no line in the log of its host.
-        if (link == null) {
-            ClientBuild.logConnection();
-        }
         this.link = link;
         this.timeout = settings.transport().timeout();
         var tls = Tls.context(settings.tls());
