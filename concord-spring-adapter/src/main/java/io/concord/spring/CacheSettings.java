@@ -299,9 +299,7 @@ public record CacheSettings(
             case "on-unavailable" ->
                 withOnUnavailable(Fallback.valueOf(value.toString().toUpperCase(Locale.ROOT)));
             case "stale-max-age" -> withStaleMaxAge((Duration) value);
-            case "near-cache", "share-values" ->
-                throw new IllegalArgumentException(
-                        name + " must be known before a cache opens; set concord.client.caches.NAME." + name);
+            
             default -> changed(copy -> copy.others.put(name, text));
         };
     }
@@ -332,11 +330,19 @@ public record CacheSettings(
                             && eviction.evictable().isEmpty())
                     || text.equals("never")
                     || text.startsWith("by ");
-            if (isSet && !isImplied && !name.matches("preset|near-cache|share-values")) {
+            if (isSet && !isImplied && !name.equals("preset")) {
                 settings = settings.with(name, text);
             }
         }
         return settings;
+    }
+
+    /** Returns the settings that decide how the client builds a cache. */
+    Map<String, String> atCreation() {
+        var early = new HashMap<>(others);
+        early.remove(TIME_TO_IDLE);
+        values.ifPresent(place -> early.put("values", place.name()));
+        return early;
     }
 
     /** Throws if these defaults give both times to shared values, so that the start fails, and not the first call. */
@@ -345,7 +351,7 @@ public record CacheSettings(
             var all = new HashMap<>(others);
             timeToLive.ifPresent(time -> all.put("time-to-live", time.toString()));
             values.ifPresent(place -> all.put("values", place.name()));
-            manager.unwrap(FrameworkSettings.class).accept(all);
+            manager.unwrap(FrameworkSettings.OfManager.class).checkDefaults(all);
         }
     }
 

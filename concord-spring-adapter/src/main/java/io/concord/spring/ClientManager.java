@@ -1,5 +1,6 @@
 package io.concord.spring;
 
+import io.concord.cache.internal.FrameworkSettings;
 import io.concord.jcache.ConcordCachingProvider;
 import io.concord.jcache.api.ConcordCache;
 import io.concord.jcache.api.ConcordCaches;
@@ -88,12 +89,12 @@ final class ClientManager {
         var expiry = settings.expiry().orElseGet(EternalExpiryPolicy::factoryOf);
         creating.put(name, settings);
         try {
-            var cache = manager.createCache(
-                    name,
-                    new MutableConfiguration<Object, Object>()
+            var configuration = new MutableConfiguration<Object, Object>()
                             .setExpiryPolicyFactory(expiry)
                             .setStatisticsEnabled(statistics)
-                            .setManagementEnabled(statistics));
+                            .setManagementEnabled(statistics);
+            var cache = manager instanceof FrameworkSettings.OfManager own ? own.createCache(name, configuration, settings.atCreation())
+                    : manager.createCache(name, configuration);
             created.add(cache);
             return cache;
         } finally {

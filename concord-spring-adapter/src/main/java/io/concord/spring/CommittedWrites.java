@@ -24,7 +24,7 @@ final class CommittedWrites extends TransactionAwareCacheDecorator {
         super(target);
         this.direct = cache;
         this.writes = cache.writes;
-        this.failing = failing;
+        this.failing = failing || cache.methods.keepsPuts;
     }
 
     private static boolean delays() {
@@ -43,7 +43,7 @@ final class CommittedWrites extends TransactionAwareCacheDecorator {
             if (!put.isLoad()) {
                 expect(key, false);
             }
-            boolean mustStay = put.call() == null && writes.cache().results.keepsEntries();
+            boolean mustStay = writes.cache().keepsPuts || (put.call() == null && writes.cache().results.keepsEntries());
             afterCommit("a put", () -> put, mustStay ? () -> put : eviction(key));
         } else {
             direct.put(key, value);

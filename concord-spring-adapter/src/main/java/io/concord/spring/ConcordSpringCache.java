@@ -183,7 +183,7 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
             return;
         }
         unwrapped.check(getName());
-        if (!methods.results.keepsEntries()) {
+        if (!methods.results.keepsEntries() || methods.keepsPuts) {
             writes.missed(key);
         }
     }
@@ -282,8 +282,8 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
 
     /**
      * If the value cannot be stored, removes the old one and fails. For the result or exception of a cached method, the failure is
-     * only logged and counted.
-     */
+     * only logged and counted. With {@code preset=shared}, it always fails, and an earlier put stays.
+ */
     @Override
     public void put(Object key, @Nullable Object value) {
         if (MethodCall.current() instanceof SuspendingCall call && call.isHit()) {

@@ -1,5 +1,6 @@
 package io.concord.spring;
 
+import io.concord.cache.internal.KeptPuts;
 import io.concord.cache.internal.Availability;
 import io.concord.cache.internal.CommitSteps;
 import io.concord.cache.internal.DatabaseSession;
@@ -42,6 +43,7 @@ final class MethodCache implements Availability.Policy, ObservedWait.Source, Dat
     final CacheSettings settings;
     final CachedResults results;
     final boolean putAfterMissIsLoad;
+ final boolean keepsPuts;
 
     /** Null unless hits are verified. */
     final @Nullable HitVerifier verifier;
@@ -81,7 +83,8 @@ final class MethodCache implements Availability.Policy, ObservedWait.Source, Dat
         this.unstoredResults = new SkippedOperations("cache '" + name + "': a result is not cached", System::nanoTime);
         settings.staleMaxAge().ifPresent(entries::staleMaxAgeByDefault);
         this.stored = entries.results(this);
-        this.verifier = settings.verify() > 0 ? stored.verifier() : null;
+        this.keepsPuts = KeptPuts.in(stored);
+ this.verifier = settings.verify() > 0 ? stored.verifier() : null;
         this.results = follower == null ? stored : followed(follower);
         this.putAfterMissIsLoad = results instanceof LocalHits.Source source && source.putAfterMissIsLoad();
         if (weigher != null
@@ -131,7 +134,7 @@ final class MethodCache implements Availability.Policy, ObservedWait.Source, Dat
     /** Call it for a direct put. The log tells once that a rollback has discarded one. */
     void watchDirectPut(boolean isDelayed) {
         var transaction = hasWarnedOfRollback.get() ? null : DatabaseWork.transaction();
-        if (transaction == null || (!isDelayed && (transaction.isReadOnly() || results.keepsEntries()))) {
+        if (transaction == null || keepsPuts || (!isDelayed && (transaction.isReadOnly() || results.keepsEntries()))) {
             return;
         }
         transaction.atEnd(hasWarnedOfRollback, outcome -> {
@@ -140,7 +143,7 @@ final class MethodCache implements Availability.Policy, ObservedWait.Source, Dat
                         Level.WARNING,
                         "cache '" + name + "': a rollback has discarded a direct put."
                                 + " If the value must stay, like a count of failed logins,"
-                                + " set evictable=false and values=shared for this cache"
+                                + " set preset=shared for this cache"
                                 + (isDelayed ? ", and do not make its cache manager transaction-aware" : ""));
             }
             return CompletableFuture.completedFuture(outcome);
@@ -185,8 +188,8 @@ final class MethodCache implements Availability.Policy, ObservedWait.Source, Dat
 
     /** Waits for a recent stamp, so that a put does not take an old change for a race. */
     void refreshStamp() {
-        if (settings.awaitWrites()) {
-            results.refreshStamp().toCompletableFuture().join();
+        if (settings.awaitWrites() && !keepsPuts) {
+ results.refreshStamp().toCompletableFuture().join();
         }
     }
 
@@ -259,7 +262,7 @@ final class MethodCache implements Availability.Policy, ObservedWait.Source, Dat
         return put.handle((done, failure) -> {
             if (failure != null) {
                 var cause = Failures.cause(failure);
-                if (!causes.isInstance(cause) || concernsCaller(cause)) {
+                if (keepsPuts || !causes.isInstance(cause) || concernsCaller(cause)) {
                     throw Stages.unchecked(cause);
                 }
                 notStored(cause);

@@ -105,8 +105,11 @@ record Writes(
             if (keyThen != null && !raced && (value == null || valueThen != null)) {
                 return store.into(results, keyThen, storable.apply(keyThen, valueThen));
             }
-            cache.notStored(
-                    new IllegalStateException("an argument or the result was changed before it could be stored"));
+            var changed = new IllegalStateException("an argument or the result was changed before it could be stored; pass or return a copy");
+            if (cache.keepsPuts && !isLoad) {
+                return CompletableFuture.failedFuture(changed);
+            }
+            cache.notStored(changed);
             return keyThen == null || isLoad ? CompletableFuture.completedFuture(false) : results.evict(keyThen);
         });
     }
@@ -134,12 +137,12 @@ record Writes(
 
     private Store direct(DirectMisses.@Nullable Miss miss, boolean isLoad, boolean delayed) {
         var missStamp = miss != null && miss.isRecent() ? OptionalLong.of(miss.stamp()) : OptionalLong.empty();
-        if (missStamp.isPresent() && (isLoad || (cache.results.isLocal() && UnwrappedAdvice.isLoad()))) {
+        if (missStamp.isPresent() && (isLoad || ((cache.results.isLocal() || cache.keepsPuts) && UnwrappedAdvice.isLoad()))) {
             return (results, key, value) -> results.fill(key, value, missStamp.getAsLong());
         }
         cache.watchDirectPut(delayed);
         // Without a proxy, the puts of annotations come here, too. A rollback must still remove them.
-        boolean isOfAdvice = cache.results.keepsEntries() && UnwrappedAdvice.isPutOfAdvice();
+        boolean isOfAdvice = cache.results.keepsEntries() && !cache.keepsPuts && UnwrappedAdvice.isPutOfAdvice();
         boolean actsAtOnce = cache.results.keepsEntries() && !isOfAdvice;
         var since = missStamp.isEmpty() && !actsAtOnce ? stampInTransaction() : OptionalLong.empty();
         return (plain, key, value) -> {

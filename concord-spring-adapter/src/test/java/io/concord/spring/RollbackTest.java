@@ -179,7 +179,7 @@ class RollbackTest {
             inTransaction(false, () -> count(cache, "alice"));
 
             assertThat(cache.get("alice")).isNull();
-            assertThat(log.lines()).singleElement().asString().contains("WARNING", name, "evictable=false");
+            assertThat(log.lines()).singleElement().asString().contains("WARNING", name, "preset=shared");
         }
     }
 

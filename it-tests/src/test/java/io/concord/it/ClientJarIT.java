@@ -132,7 +132,7 @@ class ClientJarIT {
         var command = new ArrayList<>(List.of(program));
         command.addAll(List.of(endpoint, token));
 
-        assertThat(withoutVersion(run(command))).containsExactly("report finished");
+        assertThat(run(command).lines()).containsExactly("report finished");
     }
 
     /** Leaves out the log record with the client's version, which the JDK prints as two lines. */

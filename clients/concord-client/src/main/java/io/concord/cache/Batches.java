@@ -90,11 +90,16 @@ final class Batches {
         evictions.forEach(eviction -> byConnection
                 .computeIfAbsent(eviction.store().connection(), same -> new ArrayList<>())
                 .add(eviction));
+        long lateBefore = lateRemovals(evictions);
         CompletionStage<Boolean> whole = Stages.DONE;
         for (var part : byConnection.values()) {
             whole = whole.thenCombine(inWindows(part), Boolean::logicalAnd);
         }
-        return whole;
+        return whole.thenApply(together -> together && lateRemovals(evictions) == lateBefore);
+    }
+
+    private static long lateRemovals(List<Eviction> evictions) {
+        return evictions.stream().mapToLong(eviction -> eviction.store().lateRemovals()).sum();
     }
 
     private static CompletionStage<Boolean> inWindows(List<Eviction> all) {

@@ -1,5 +1,7 @@
 package io.concord.cache;
 
+import io.concord.cache.setup.CacheSetup;
+import io.concord.cache.store.Retention;
 import io.concord.cache.internal.Availability;
 import io.concord.cache.local.LocalBackend;
 import io.concord.cache.local.LocalConnection;
@@ -70,7 +72,7 @@ public final class CacheEngine {
             ResultPolicy policy, Integration integration, NearReads<Object> copies, ExpiryRules expiry) {
         var setup = settings.ofLocalValues();
         var cluster =
-                new ClusterBackend(cache, integration, policy.keyPrefix(), localCaches.stamps(), setup.keepsEntries());
+                new ClusterBackend(cache, integration, policy.keyPrefix(), localCaches.stamps(), retentionOf(setup));
         var local = localEntries(cluster, settings.mode(policy), expiry);
         var state = new WriteOrder(
                 local == null ? cluster : local, policy, evictionRetries, waits, EnumSet.allOf(Safeguard.class));
@@ -87,6 +89,13 @@ public final class CacheEngine {
         return new CacheFacade(parts, policy, false);
     }
 
+    private static Retention retentionOf(CacheSetup setup) {
+        if (setup.keepsPuts()) {
+            return Retention.PUTS;
+        }
+        return setup.keepsEntries() ? Retention.ENTRIES : Retention.NONE;
+    }
+
     /** Reads shared entries that the adapter has named, and loads the missing ones. */
     public interface EntryLoads {
         <K, V> CompletionStage<Map<K, V>> getAll(Map<K, Key> names, @Nullable Type resultType, BulkRead<K, V> read);
@@ -94,7 +103,7 @@ public final class CacheEngine {
 
     /** Returns the entrance for an adapter that sends its changes itself. The integration must have no loader. */
     public EntryLoads entryLoads(ResultPolicy policy, Integration integration) {
-        var cluster = new ClusterBackend(cache, integration, "", localCaches.stamps(), false);
+        var cluster = new ClusterBackend(cache, integration, "", localCaches.stamps(), Retention.NONE);
         var loads = new Loads(new WriteOrder(cluster, policy, evictionRetries));
         return new EntryLoads() {
             @Override

@@ -1,5 +1,6 @@
 package io.concord.cache;
 
+import io.concord.cache.internal.KeptPuts;
 import io.concord.cache.internal.Availability;
 import io.concord.cache.internal.CommitSteps;
 import io.concord.cache.internal.DatabaseSession;
@@ -46,7 +47,7 @@ import org.jspecify.annotations.Nullable;
 // Justification: the stages complete with null for a miss.
 @SuppressWarnings("NullAway")
 final class CacheFacade
-        implements CachedResults, EngineParts.Source, LocalHits.Source, LeaseWait, CommitSteps, BulkRead.Source {
+        implements CachedResults, EngineParts.Source, LocalHits.Source, LeaseWait, CommitSteps, BulkRead.Source, KeptPuts {
     private static final Object ABSENT = new Object();
 
     private final Parts cache;
@@ -100,7 +101,12 @@ final class CacheFacade
     }
 
     @Override
-    public HitVerifier verifier() {
+ public boolean keepsPuts() {
+ return entries().keepsPuts();
+ }
+
+ @Override
+ public HitVerifier verifier() {
         var outsideOfCalls = new CallContext.Fixed(null, OptionalLong.empty(), Object.class, false, false);
         return new ResultVerifier(
                 in(outsideOfCalls),
@@ -315,6 +321,10 @@ final class CacheFacade
                     ? change.apply(slot)
                     : evictAll(key, aliases).thenCombine(change.apply(slot), (evicted, result) -> result);
         } catch (UnsupportedKeyException e) {
+            if (value != null && keepsPuts()) {
+                return CompletableFuture.failedFuture(new IllegalArgumentException(
+                        "cache '" + entries().name() + "' cannot store a put: " + e.getMessage() + ". Use a text, a number or a record as its key", e));
+            }
             return evictAll(key, entries().namesToEvict(key)).thenCompose(evicted -> CompletableFuture.failedFuture(e));
         }
     }

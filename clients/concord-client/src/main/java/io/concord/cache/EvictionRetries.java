@@ -38,18 +38,27 @@ public final class EvictionRetries {
     private int attemptsLeft;
 
     /** @param failure identifies one failure, so that an eviction settles only the failures before it */
-    private record Eviction(Backend store, Scope scope, Object failure) {}
+    private record Eviction(Backend store, Scope scope, boolean wasReported, Object failure) {
+ CompletionStage<?> send() {
+ return wasReported ? store.discard(scope) : store.discardWithPuts(scope);
+ }
+ }
 
     /** The remembered evictions of one cache. */
     final class Failed {
         private final Backend store;
         private final IntConsumer unsettled;
+ private final boolean wereReported;
         private final Map<Scope, Eviction> evictions = new LinkedHashMap<>();
         private volatile boolean isEmpty = true;
         private boolean hasOverflown;
 
-        /** @param unsettled gets 1 when the cache begins to have such evictions, and -1 when they have arrived */
-        Failed(Backend store, IntConsumer unsettled) {
+        /**
+         * @param wereReported whether the callers have got the failures. They then expect that an earlier put is still there
+         * @param unsettled gets 1 when the cache begins to have such evictions, and -1 when they have arrived
+         */
+        Failed(Backend store, boolean wereReported, IntConsumer unsettled) {
+            this.wereReported = wereReported;
             this.unsettled = unsettled;
             this.store = store;
         }
@@ -84,10 +93,10 @@ public final class EvictionRetries {
             if (isCovered) {
                 // A clear does not replace the eviction of a tag, which concerns other caches, too.
                 evictions.keySet().removeIf(Scope.One.class::isInstance);
-                evictions.put(Scope.ALL, new Eviction(store, Scope.ALL, new Object()));
+                evictions.put(Scope.ALL, new Eviction(store, Scope.ALL, wereReported, new Object()));
             }
             if (!isCovered || (scope instanceof Scope.Tagged && evictions.size() < FAILED_MAX)) {
-                evictions.put(scope, new Eviction(store, scope, new Object()));
+                evictions.put(scope, new Eviction(store, scope, wereReported, new Object()));
             }
         }
 
@@ -95,7 +104,7 @@ public final class EvictionRetries {
             if (evictions.size() < FAILED_WITHOUT_CLEAR_MAX
                     || scope instanceof Scope.All
                     || evictions.containsKey(scope)) {
-                evictions.put(scope, new Eviction(store, scope, new Object()));
+                evictions.put(scope, new Eviction(store, scope, wereReported, new Object()));
             } else if (!hasOverflown) {
                 hasOverflown = true;
                 LOG.log(
@@ -163,7 +172,7 @@ public final class EvictionRetries {
                         eviction.store(),
                         eviction.scope(),
                         false,
-                        () -> Stages.of(() -> eviction.store().discard(eviction.scope()))
+                        () -> Stages.of(() -> eviction.send())
                                 .whenComplete((done, failure) -> {
                                     if (failure == null || !Stages.isRetryable(failure)) {
                                         arrived.add(eviction);

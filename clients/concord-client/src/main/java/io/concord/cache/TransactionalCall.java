@@ -1,5 +1,6 @@
 package io.concord.cache;
 
+import io.concord.cache.RunningLoads.Load;
 import io.concord.cache.CacheChange.AfterRollback;
 import io.concord.cache.internal.DatabaseSession;
 import io.concord.cache.store.Backend.EntrySlot;
@@ -74,11 +75,16 @@ public record TransactionalCall(
     CompletionStage<@Nullable Object> readOwn(ChangeSet.Own own, EntrySlot slot) {
         var load =
                 own.load() != null || own.isChanged() ? own.load() : SessionLoads.find(sessions.session(), cache, slot);
-        if (own.isChanged() && own.put() == null && load == null) {
-            // The answer brings the stamp that the private load needs.
-            return cache.read(slot, () -> slot.read().thenApply(ignored -> new ReadResult(null, LoadOwner.UNDECIDED)))
-                    .thenApply(missed -> null);
+        if (own.isChanged() && own.put() == null && (load == null || cache.store.keepsPuts())) {
+            // The answer also brings the stamp that the private load needs.
+            return cache.read(slot, slot::readPut).thenCompose(read -> read.value() != null && cache.store.keepsPuts()
+                    ? CompletableFuture.<@Nullable Object>completedFuture(read.value())
+                    : readKept(own, load));
         }
+        return readKept(own, load);
+    }
+
+    private CompletionStage<@Nullable Object> readKept(ChangeSet.Own own, ChangeSet.@Nullable Load load) {
         if (own.put() != null || load == null || cache.policy.isOffline()) {
             return CompletableFuture.completedFuture(
                     own.put() == null ? null : own.put().read());
@@ -185,6 +191,9 @@ public record TransactionalCall(
     /** A read that has given up can leave the stamp 0, with which the cluster would check nothing. */
     private CompletionStage<FillResult> replace(EntrySlot slot, Object value, long stamp) {
         var tags = cache.policy.tags(slot.key(), value);
+        if (cache.store.keepsEntries() && !cache.store.isLocal()) {
+            return slot.put(value, tags).thenApply(done -> new FillResult(true, null));
+        }
         return stamp != 0 || cache.store.isLocal() || !cache.availability.limitsReads()
                 ? slot.fill(value, tags, stamp, true)
                 : cache.store
@@ -242,15 +251,15 @@ public record TransactionalCall(
 
     /** Such a value, for example a count of failed logins, does not depend on the database. */
     private boolean putsAtOnce() {
-        return hasDirectPuts && cache.store.keepsEntries();
+        return cache.store.keepsPuts() || (hasDirectPuts && cache.store.keepsEntries());
     }
 
     /** Keeps the end of a transaction from removing a value that is stored now, because of an earlier load, eviction or clear. */
     private void keepAfterEnd(@Nullable CacheTransaction transaction, EntrySlot slot, Object value, Set<String> tags) {
-        if (transaction == null) {
-            return;
-        }
-        boolean isCleared = false;
+        if (transaction == null || cache.store.keepsPuts()) {
+ return;
+ }
+ boolean isCleared = false;
         for (var each = transaction; each != null; each = each.outer()) {
             isCleared |= each.changes() instanceof ChangeSet set && set.withdraw(cache, slot);
         }
@@ -391,7 +400,7 @@ public record TransactionalCall(
     private CompletionStage<Boolean> submit(CacheChange change) {
         var transaction = transactionOfChange();
         change.isPrivate = transaction != null && transaction.defers();
-        if (transaction != null && change.isPrivate && cache.store.allowsDelay() && transaction.defer()) {
+        if (transaction != null && change.isPrivate && cache.store.allowsDelay() && !cache.store.keepsPuts() && transaction.defer()) {
             change.isAwaited = transaction.open().isEnding();
             // A local put can have the cached object itself, which the transaction has changed.
             skipAfterRollback(change, change.value != null && !cache.store.isLocal());

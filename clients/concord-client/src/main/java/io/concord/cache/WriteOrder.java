@@ -75,11 +75,12 @@ public final class WriteOrder implements OwnWrites {
         this.store = store;
         this.policy = policy;
         this.safeguards = safeguards;
-        this.failed = evictionRetries.new Failed(store, step -> {
+        this.availability = Availability.of(policy, store, waits);
+ this.failed = evictionRetries.new Failed(store, availability.failsChanges(), step -> {
             unsettled.addAndGet(step);
             unapplied.addAndGet(step);
         });
-        this.availability = Availability.of(policy, store, waits);
+        
     }
 
     @Override

@@ -97,14 +97,15 @@ final class CacheDefinitions {
     private <K, V> Definition<K, V> define(
             String name, MutableConfiguration<K, V> configuration, ForeignSettings own, boolean hasTypes) {
         var settings = own.or(environment.file().switches());
-        if (environment.caches().ofAll(CacheSetting.ENABLE_STATISTICS).orElse(false)) {
+        var sources = environment.sources(name);
+        if (environment.caches().ofAll(CacheSetting.ENABLE_STATISTICS).orElse(sources.ofPreset(CacheSetting.ENABLE_STATISTICS).isPresent())) {
             configuration.setStatisticsEnabled(true);
         }
         settings.statistics().ifPresent(configuration::setStatisticsEnabled);
         settings.management().ifPresent(configuration::setManagementEnabled);
         settings.byReference()
                 .ifPresent(byReference -> configuration.setStoreByValue(!byReference || !allowsReferences(name)));
-        if (environment.sources(name).isTimestamps()) {
+        if (sources.isTimestamps()) {
             if (settings.expiry().isPresent() || !settings.size().equals(TierSizes.NONE)) {
                 LOG.log(
                         Level.INFO,

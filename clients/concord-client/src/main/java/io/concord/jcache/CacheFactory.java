@@ -48,8 +48,9 @@ record CacheFactory(
      * @throws UnsupportedOperationException if the configuration requires storage by reference, and no setting allows that
      */
     <K, V> ClusteredCache<K, V> make(
-            String name, CacheDefinitions.Definition<K, V> definition, Consumer<ConcordCache<?, ?>> configurer) {
-        var namespace = namespace(name);
+            CacheSources given, CacheDefinitions.Definition<K, V> definition, Consumer<ConcordCache<?, ?>> configurer) {
+        var name = given.name();
+var namespace = namespace(name);
         var configuration = new LiveConfiguration<>(definition.configuration());
         var complete = configuration.copy();
         var beans = CacheBeans.of(manager.getURI(), name, configuration);
@@ -62,7 +63,7 @@ record CacheFactory(
                 complete.isWriteThrough() ? made(complete.getCacheWriterFactory()) : null, lanes);
         var policy = Objects.requireNonNull(complete.getExpiryPolicyFactory().create(), "expiry policy");
         var settings =
-                new SetupResolver(sources(name, complete, policy).withTiers(definition.size()), environment.near());
+                new SetupResolver(sources(given, complete, policy).withTiers(definition.size()), environment.near());
         var setup = settings.ofSharedValues();
         var watch = new SharedWatch(observer -> environment.connection().watch(namespace, observer), threads.timer());
         var store = store(namespace, configuration, setup, near(namespace, setup, watch));
@@ -109,9 +110,8 @@ record CacheFactory(
     }
 
     /** A configuration without a policy has the standard factory of the eternal one. The client's time to live overrides any eternal policy. */
-    private CacheSources sources(String name, CompleteConfiguration<?, ?> configuration, ExpiryPolicy policy) {
-        var sources = environment
-                .sources(name)
+    private static CacheSources sources(CacheSources given, CompleteConfiguration<?, ?> configuration, ExpiryPolicy policy) {
+        var sources = given
                 .with(
                         SettingSource.CREATOR,
                         layer -> layer.with(CacheSetting.STORE_BY_VALUE, Optional.of(configuration.isStoreByValue())));

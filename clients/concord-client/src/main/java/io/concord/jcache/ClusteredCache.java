@@ -1,5 +1,6 @@
 package io.concord.jcache;
 
+import io.concord.cache.setup.SetupResolver;
 import io.concord.cache.CacheEngine;
 import io.concord.cache.internal.FrameworkSettings;
 import io.concord.cache.operation.EntryState;
@@ -113,7 +114,10 @@ sealed class ClusteredCache<K, V> extends SynchronousCache<K, V> implements Conc
         if (type.isInstance(open.beans().statistics())) {
             return type.cast(open.beans().statistics());
         }
-        if (type == FrameworkSettings.class) {
+        if (type == SetupResolver.class) {
+ return type.cast(open.settings());
+ }
+ if (type == FrameworkSettings.class) {
             return type.cast((FrameworkSettings) this::addSettings);
         }
         if (type == NearCacheStatistics.class) {

@@ -1,5 +1,7 @@
 package io.concord.jcache;
 
+import io.concord.settings.SettingLayer;
+import io.concord.cache.setup.CacheSources;
 import io.concord.cache.EvictionRetries;
 import io.concord.cache.internal.Availability;
 import io.concord.cache.internal.FrameworkSettings;
@@ -57,7 +59,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Creating a cache does not wait for the cluster, so the first operation finds a missing permission. Only a cache with
  * listeners in its configuration waits for its watch.
  */
-final class ConcordCacheManager implements ConcordCaches, EmbeddedLink.Client, Suspendable, OutageSource {
+final class ConcordCacheManager implements FrameworkSettings.OfManager, ConcordCaches, EmbeddedLink.Client, Suspendable, OutageSource {
     private static final EntryName PING = new EntryName(Namespace.DEFAULT, new Key("concord-ping"));
 
     final EvictionRetries evictionRetries = new EvictionRetries();
@@ -129,7 +131,7 @@ final class ConcordCacheManager implements ConcordCaches, EmbeddedLink.Client, S
                             "Concord keeps the values of cache '" + cache
                                     + "' in the cluster, so each hit is a request."
                                     + " For hits from local memory, set concord.cache.preset=local (without Spring Boot:"
-                                    + " concord.client.preset=local). The value none keeps shared values without this hint.");
+                                    + " concord.client.preset=local). The value shared acts like Redis, and none changes nothing but this hint.");
         }
     }
 
@@ -159,21 +161,37 @@ final class ConcordCacheManager implements ConcordCaches, EmbeddedLink.Client, S
     @Override
     public synchronized <K, V, C extends Configuration<K, V>> Cache<K, V> createCache(String name, C configuration) {
         requireOpen();
-        Objects.requireNonNull(name, "cacheName");
+        return create(environment.sources(Objects.requireNonNull(name, "cacheName")), configuration);
+    }
+
+    
+        @Override
+        public void checkDefaults(Map<String, String> settings) {
+            environment.checkDefaults(settings);
+        }
+
+        @Override
+        public Cache<Object, Object> createCache(String name, Configuration<Object, Object> configuration, Map<String, String> settings) {
+            return create(environment.sources(name).createdByFramework(SettingLayer.ofFramework(settings)), configuration);
+ }
+
+ private synchronized <K, V> Cache<K, V> create(CacheSources sources, Configuration<K, V> configuration) {
+        requireOpen();
+        var name = sources.name();
         Objects.requireNonNull(configuration, "configuration");
         if (caches.containsKey(name)) {
             throw new CacheException("this manager has a cache '" + name + "' already");
         }
-        return open(name, definitions.ofCreated(name, configuration));
+        return open(sources, definitions.ofCreated(name, configuration));
     }
 
-    private <K, V> ClusteredCache<K, V> open(String name, CacheDefinitions.Definition<K, V> definition) {
-        var cache = factory.make(name, definition, made -> configure((ClusteredCache<?, ?>) made));
+    private <K, V> ClusteredCache<K, V> open(CacheSources sources, CacheDefinitions.Definition<K, V> definition) {
+        var cache = factory.make(sources, definition, made -> configure((ClusteredCache<?, ?>) made));
         if (!definition.hasTypes()) {
             untyped.add(cache);
         }
         hibernate.warnIfUnprotected();
-        caches.put(name, cache);
+        caches.put(sources.name(), cache);
         reporter.ifPresent(cache::reportTo);
         return cache;
     }
@@ -233,7 +251,7 @@ final class ConcordCacheManager implements ConcordCaches, EmbeddedLink.Client, S
         requireOpen();
         var cache = configuring.containsKey(name) ? configuring.get(name) : caches.get(name);
         return cache == null && definitions.isDeclared(name)
-                ? open(name, definitions.ofDeclared(name, keyType, valueType))
+                ? open(environment.sources(name), definitions.ofDeclared(name, keyType, valueType))
                 : cache;
     }
 
@@ -332,7 +350,7 @@ final class ConcordCacheManager implements ConcordCaches, EmbeddedLink.Client, S
                 caches.values().stream().map(cache -> cache.open().settings()).toList();
         return open.stream().noneMatch(SetupResolver::needsCluster)
                 && (open.stream().anyMatch(SetupResolver::isLocal)
-                        || isLocalByDefault()
+                        || isLocalByDefault() || environment.caches().ofAnyCache(CacheSetting.PRESET).contains(CacheSetting.LOCAL)
                         || environment.caches().ofAnyCache(CacheSetting.VALUES).contains(CacheSetting.LOCAL));
     }
 
@@ -455,9 +473,7 @@ final class ConcordCacheManager implements ConcordCaches, EmbeddedLink.Client, S
 
     @Override
     public <T> T unwrap(Class<T> type) {
-        if (type == FrameworkSettings.class) {
-            return type.cast((FrameworkSettings) environment::checkDefaults);
-        }
+        
         if (type.isInstance(this)) {
             return type.cast(this);
         }

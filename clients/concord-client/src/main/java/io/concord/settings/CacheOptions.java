@@ -12,15 +12,19 @@ import java.util.function.Function;
  * The client's settings for its caches. The keys of the maps are names or patterns of caches.
  *
  * @param ofStarter the properties of Spring Boot that reach a cache through {@link SettingSource#FRAMEWORK}
+ * @param ofOldCache see {@link SettingSource#OLD_CACHE}
  * @param reopens whether a cache whose namespace was deleted creates it again
  * @param prefix of the namespace of each cache; may be empty
  */
-public record CacheOptions(Layers ofClient, Layers ofStarter, boolean reopens, String prefix) {
+public record CacheOptions(Layers ofClient, Layers ofStarter, SettingLayer ofOldCache, boolean reopens, String prefix) {
     /** Precedes a property of Spring Boot that acts like the client's key. Only the client's own property overrides it. */
     public static final String FROM_STARTER = "starter.";
 
     /** Precedes a property of Spring Boot for {@link #ofStarter}. */
     public static final String THROUGH_FRAMEWORK = "framework.";
+
+    /** Precedes the name of a setting for {@link #ofOldCache}. The property has the origin, a blank and the value. */
+    public static final String FROM_OLD_CACHE = "old-cache.";
 
     public static final CacheOptions STANDARD = of(SettingSources.none(), false);
 
@@ -42,7 +46,8 @@ public record CacheOptions(Layers ofClient, Layers ofStarter, boolean reopens, S
                     "concord.client.caches.default cannot be evictable or have a size, because that namespace has"
                             + " locks and configuration; give the cache another name");
         }
-        return new CacheOptions(ofClient, ofStarter, reopens, prefix(sources));
+        var ofOldCache = layers(sources::ofOldCache, setting -> Map.of(), sources::report).ofAll();
+ return new CacheOptions(ofClient, ofStarter, ofOldCache, reopens, prefix(sources));
     }
 
     private static Layers layers(

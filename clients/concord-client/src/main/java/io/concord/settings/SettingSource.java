@@ -11,7 +11,9 @@ public enum SettingSource {
     /** Spring's {@code CacheSettings}, or the calls of another adapter. */
     FRAMEWORK,
     /** The keys directly below {@code concord.client}. */
-    ALL_CACHES;
+    ALL_CACHES,
+/** Spring Boot's properties for Redis or Caffeine. They count only with a preset, for the caches that Spring creates. */
+ OLD_CACHE;
 
     /** The order for new settings. The first source wins. */
     static final List<SettingSource> USUAL = List.of(ONE_CACHE, FRAMEWORK, ALL_CACHES);
@@ -19,5 +21,5 @@ public enum SettingSource {
     /** The client cannot tell which caches hold sessions or rate limits, so some settings have no key for all caches. */
     static final List<SettingSource> BY_NAME = List.of(ONE_CACHE, FRAMEWORK);
 
-    static final List<SettingSource> OF_EXPIRY = List.of(CREATOR, ONE_CACHE, FRAMEWORK);
+    static final List<SettingSource> OF_EXPIRY = List.of(CREATOR, ONE_CACHE, FRAMEWORK, OLD_CACHE);
 }

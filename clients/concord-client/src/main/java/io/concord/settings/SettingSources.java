@@ -184,6 +184,11 @@ final class SettingSources {
         return given;
     }
 
+    Optional<Found> ofOldCache(CacheSetting<?> setting) {
+        var parts = properties.getProperty(CacheOptions.FROM_OLD_CACHE + setting, "").split(" ", 2);
+        return parts.length == 2 ? found(parts[1], "property " + parts[0]) : Optional.empty();
+    }
+
     /** Returns the property of Spring Boot for all caches. {@link CacheOptions} has the markers. */
     Optional<Found> starterDefault(String marker, CacheSetting<?> setting) {
         return Stream.of("concord.cache.defaults." + setting, "concord.cache." + setting)

@@ -55,11 +55,11 @@ class CacheOptionsTest {
                 : "; " + text.apply(setting.standard(true)) + " if local";
         var sources = setting.sources().stream()
                 .map(source -> source.name().toLowerCase(Locale.ROOT).replace('_', ' '));
-        return "| `%s` | %s | %s | %s |"
+        return "| `%s` | %s | %s | %s | %s |"
                 .formatted(
                         setting,
                         text.apply(setting.standard(false)) + ifLocal,
-                        setting.inPreset(CacheSetting.LOCAL).map(text).orElse(""),
+                        setting.inPreset(CacheSetting.LOCAL).map(text).orElse(""), setting.inPreset(CacheSetting.SHARED).map(text).orElse(""),
                         sources.collect(Collectors.joining(", ")));
     }
 

@@ -1,5 +1,8 @@
 package io.concord.cdi;
 
+import javax.cache.annotation.CachePut;
+import javax.cache.annotation.CacheValue;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import jakarta.enterprise.context.Dependent;
@@ -22,12 +25,28 @@ class LocalValuesTest {
             return row;
         }
 
-        @CacheRemove(cacheName = "rules")
+        @CachePut(cacheName = "rules")
+ void put(Object key, @CacheValue Object row) {}
+
+ @CacheRemove(cacheName = "rules")
         void evict(Object key) {}
     }
 
     @Test
-    void a_hit_is_the_same_object_until_another_instance_evicts_it() {
+    void one_line_shares_the_puts_of_a_cache_and_reports_those_that_fail() {
+        var settings = Map.of("concord.client.values", "local", "concord.client.caches.rules.preset", "shared");
+        try (var one = Applications.start(settings, Rules.class);
+                var two = Applications.start(settings, Rules.class)) {
+            var rules = one.select(Rules.class).get();
+            rules.put("code", "4711");
+
+            assertThatThrownBy(() -> rules.put("code", Thread.currentThread())).hasMessageContaining("Thread");
+
+            assertThat(two.select(Rules.class).get().get("code", "none")).isEqualTo("4711");
+        }
+    }
+
+    @Test void a_hit_is_the_same_object_until_another_instance_evicts_it() {
         var local = Map.of("concord.client.values", "local", "concord.client.timeout-millis", "60000");
         try (var one = Applications.start(local, Rules.class);
                 var two = Applications.start(local, Rules.class)) {

@@ -1,5 +1,7 @@
 package io.concord.cache.internal;
 
+import javax.cache.Cache;
+import javax.cache.configuration.Configuration;
 import io.concord.settings.CacheOptions;
 import io.concord.settings.CacheSetting;
 import io.concord.settings.SettingLayer;
@@ -9,7 +11,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Passes settings by name from a framework to the client, so that a new setting needs no change of an adapter. Caches and managers unwrap to it. */
+/** Passes settings by name from a framework to the client, so that a new setting needs no change of an adapter. Caches unwrap to it. */
 public interface FrameworkSettings {
     /** The time that is written {@code never}. */
     Duration NEVER = SettingType.NEVER;
@@ -20,7 +22,18 @@ public interface FrameworkSettings {
     /** See {@link CacheOptions#THROUGH_FRAMEWORK}. */
     String THROUGH_FRAMEWORK = CacheOptions.THROUGH_FRAMEWORK;
 
-    /** A cache adds the settings. A manager only tests them as the defaults of its caches, and throws if they contradict each other. */
+    /** See {@link CacheOptions#FROM_OLD_CACHE}. */
+    String FROM_OLD_CACHE = CacheOptions.FROM_OLD_CACHE;
+
+    /** The client's managers implement it. */
+    interface OfManager {
+        /** Throws if a cache with these settings could not open. */
+        void checkDefaults(Map<String, String> settings);
+
+        /** Creates a cache that knows the settings from its beginning, as its near cache needs. */
+        Cache<Object, Object> createCache(String name, Configuration<Object, Object> configuration, Map<String, String> settings);
+    }
+
     void accept(Map<String, String> settings);
 
     /** Returns the types of the settings that a framework can give, by their names. */

@@ -1,5 +1,6 @@
 package io.concord.cache.operation;
 
+import io.concord.cache.store.Retention;
 import io.concord.cache.near.LocalCopies;
 import io.concord.cache.statistics.CacheActivity;
 import io.concord.cache.store.Backend;
@@ -34,14 +35,16 @@ public final class ClusterBackend implements Backend {
     private final MethodKeys<Object> keys;
     private final Stamps stamps;
     private final RowRequests requests;
-    private final boolean keepsEntries;
+    private final Retention retention;
+ private final LoadedEntries loaded;
 
     /** Types that even a new result did not fit, after an unchecked cast. Checking them would make every call a miss. */
     private final Set<Type> unreliable = ConcurrentHashMap.newKeySet();
 
     public ClusterBackend(
-            ConcordCache<?, ?> cache, Integration integration, String prefix, Stamps stamps, boolean keepsEntries) {
-        this.keepsEntries = keepsEntries;
+            ConcordCache<?, ?> cache, Integration integration, String prefix, Stamps stamps, Retention retention) {
+ this.retention = retention;
+ this.loaded = new LoadedEntries(integration.entries(), integration.steps());
         this.stamps = stamps;
         this.cache = cache;
         this.integration = integration;
@@ -187,7 +190,21 @@ public final class ClusterBackend implements Backend {
 
     @Override
     public boolean keepsEntries() {
-        return keepsEntries;
+        return retention != Retention.NONE;
+    }
+
+    @Override
+    public boolean keepsPuts() {
+        return retention == Retention.PUTS;
+    }
+
+    public Set<String> tagsOfPut(Set<String> tags) {
+        return keepsPuts() ? LoadedEntries.marked(tags) : tags;
+    }
+
+    @Override
+    public long lateRemovals() {
+        return loaded.lateRemovals();
     }
 
     /** Only with a coherent near cache. A writer must get the value before the caller can change it. */
@@ -254,6 +271,15 @@ public final class ClusterBackend implements Backend {
 
     @Override
     public CompletionStage<?> discard(Scope scope) {
+        if (!keepsPuts() || scope instanceof Scope.Tagged) {
+            return discardWithPuts(scope);
+        }
+        requireOpen();
+        return scope instanceof Scope.One one ? loaded.remove(one.name()) : loaded.removeAll(range());
+    }
+
+    @Override
+    public CompletionStage<?> discardWithPuts(Scope scope) {
         requireOpen();
         if (scope instanceof Scope.Tagged tagged) {
             return cache.getCacheManager().unwrap(ConcordCaches.class).evictTagAsync(tagged.tag());

@@ -60,23 +60,27 @@ public final class CacheSetup {
                 .filter(contents -> isLocal && !sources.isTimestamps());
     }
 
-    /** The preset leaves state alone. Concord's region of timestamps keeps no values in an instance, so the preset covers that region. */
+    /** The local preset leaves state alone. Concord's region of timestamps keeps no values in an instance, so the preset covers that region. */
     private <T> Optional<SettingValue<T>> ofPreset(CacheSetting<T> setting) {
         return sources.ofPreset(setting)
-                .filter(value ->
-                        sources.isTimestamps() || !(isState() || sources.name().equals(SESSIONS_OF_SHIRO)));
+                .filter(value -> keepsPuts() || sources.isTimestamps() || !(isState() || sources.name().equals(SESSIONS_OF_SHIRO)));
     }
 
     boolean isState() {
         return keepsEntries() || (sources.isIrreplaceable() && !sources.name().equals("default"));
     }
 
-    /** Returns whether the application has set {@code evictable=false}. */
-    public boolean keepsEntries() {
-        return !sharedLimits
+    /** Returns whether the application has set {@code evictable=false} or the shared preset. */
+ public boolean keepsEntries() {
+ return keepsPuts() || !sharedLimits
                 .get(EVICTABLE)
                 .or(() -> sources.layer(FRAMEWORK).get(EVICTABLE))
                 .orElse(true);
+    }
+
+    /** Returns whether each put acts at once and stays, as with {@code preset=shared}. */
+    public boolean keepsPuts() {
+        return sources.sharedPreset().isPresent();
     }
 
     public <T> T get(CacheSetting<T> setting) {

@@ -1,5 +1,9 @@
 package io.concord.cache.setup;
 
+import static io.concord.settings.CacheSetting.VALUES;
+import static io.concord.settings.CacheSetting.SHARED;
+import static io.concord.settings.CacheSetting.LOCAL;
+import static io.concord.settings.SettingSource.OLD_CACHE;
 import static io.concord.settings.CacheSetting.MAX_ENTRIES;
 import static io.concord.settings.CacheSetting.MAX_SIZE;
 import static io.concord.settings.CacheSetting.PRESET;
@@ -67,11 +71,35 @@ public record CacheSources(
     public <T> Optional<SettingValue<T>> chosen(CacheSetting<T> setting) {
         return setting.sources().stream()
                 .flatMap(source -> layer(source).find(setting).stream())
+                .filter(value -> !yieldsToPreset(setting, value))
                 .findFirst();
     }
 
+    /** One line must move a single cache, whatever the defaults say on the place of its values and on their safety. */
+    private boolean yieldsToPreset(CacheSetting<?> setting, SettingValue<?> value) {
+        if (setting == VALUES) {
+            return chosen(PRESET).filter(preset -> VALUES.inPreset(preset.value()).isPresent() && value.isBroaderThan(preset)).isPresent();
+        }
+        return setting.inPreset(SHARED).isPresent() && sharedPreset().filter(value::isBroaderThan).isPresent();
+    }
+
+    /** Returns {@code preset=shared} if it applies. Hibernate's timestamps and Open Liberty's sessions keep their rules. */
+    Optional<SettingValue<String>> sharedPreset() {
+        return chosen(PRESET).filter(preset -> preset.value().equals(SHARED)
+                && (!isIrreplaceable() || name.equals("default"))
+                && chosen(VALUES).filter(place -> place.value().equals(LOCAL)).isEmpty());
+    }
+
     public <T> Optional<SettingValue<T>> ofPreset(CacheSetting<T> setting) {
-        return chosen(PRESET).flatMap(preset -> setting.inPreset(preset.value()).map(preset::implying));
+        return chosen(PRESET)
+                .filter(preset -> !preset.value().equals(SHARED) || setting == VALUES || sharedPreset().isPresent())
+                .flatMap(preset -> setting.inPreset(preset.value()).map(preset::implying));
+    }
+
+    /** Adds the settings with which Spring creates a cache. */
+    public CacheSources createdByFramework(SettingLayer settings) {
+        var own = with(FRAMEWORK, none -> settings);
+        return own.ofPreset(VALUES).isPresent() && !isIrreplaceable() ? own.with(OLD_CACHE, none -> client.ofOldCache()) : own;
     }
 
     boolean hasExpiry(SettingSource source) {

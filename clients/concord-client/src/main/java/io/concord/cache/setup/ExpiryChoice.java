@@ -1,5 +1,6 @@
 package io.concord.cache.setup;
 
+import static io.concord.settings.SettingSource.OLD_CACHE;
 import static io.concord.settings.CacheSetting.TIME_TO_IDLE;
 import static io.concord.settings.CacheSetting.TIME_TO_LIVE;
 import static io.concord.settings.SettingSource.CREATOR;
@@ -77,7 +78,7 @@ record ExpiryChoice(
     private Optional<SettingValue<Duration>> weakerTimeToLive(CacheSources sources) {
         return source == null
                 ? Optional.empty()
-                : Stream.of(sources.layer(ONE_CACHE), sources.layer(FRAMEWORK), sources.ofStarter())
+                : Stream.of(sources.layer(ONE_CACHE), sources.layer(FRAMEWORK), sources.ofStarter(), sources.layer(OLD_CACHE))
                         .flatMap(layer -> layer.find(TIME_TO_LIVE).stream())
                         .findFirst();
     }

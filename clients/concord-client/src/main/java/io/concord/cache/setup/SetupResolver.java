@@ -1,5 +1,6 @@
 package io.concord.cache.setup;
 
+import static io.concord.settings.SettingSource.OLD_CACHE;
 import static io.concord.settings.CacheSetting.CONTENTS;
 import static io.concord.settings.CacheSetting.EVICTABLE;
 import static io.concord.settings.CacheSetting.LOCAL;
@@ -122,6 +123,14 @@ public final class SetupResolver {
         }
     }
 
+    /** Notes that the cache is a region of Hibernate. Its entries are copies of rows, so the shared preset chooses only their place. */
+    public void noteRegion() {
+        sources().sharedPreset().ifPresent(preset -> change(sources -> sources.with(ONE_CACHE, layer -> layer.with(PRESET, preset.implying("none"))
+                .with(VALUES, shared.find(VALUES))
+                .with(NEAR_CACHE, shared.find(NEAR_CACHE))
+                .with(EVICTABLE, sources.chosen(EVICTABLE).orElse(preset.implying(true))))));
+    }
+
     /** Adds a framework's choices, for adapters that make none. */
     public void addMode(Optional<Values> values, Optional<OnUnavailable> onUnavailable) {
         add(layer -> withMode(layer, values, onUnavailable));
@@ -140,7 +149,7 @@ public final class SetupResolver {
      */
     public void checkExpiry() {
         if (hasBothTimes()
-                && shared.expiryChoice.source() != CREATOR
+                && shared.expiryChoice.source() != CREATOR && shared.expiryChoice.source() != OLD_CACHE
                 && !isLocal()
                 && !sources().client().isLocalByDefault()) {
             throw new InvalidSettingsException(
@@ -158,7 +167,7 @@ public final class SetupResolver {
                 warn(key(time) + " has no effect: the cache was created with an expiry policy");
             }
         }
-        if (shared.get(NEAR_CACHE) != NearSettings.Mode.OFF && !shared.expiry().ignoresReads()) {
+        if (sources().chosen(NEAR_CACHE).isPresent() && shared.get(NEAR_CACHE) != NearSettings.Mode.OFF && !shared.expiry().ignoresReads()) {
             ignored("near-cache", "with a time to idle or a custom expiry policy, each read goes to the cluster");
         }
     }
@@ -171,7 +180,7 @@ public final class SetupResolver {
     public boolean lacksChoice() {
         return sources().chosen(PRESET).isEmpty()
                 && sources().chosen(VALUES).isEmpty()
-                && sources().client().ofAnyCache(VALUES).isEmpty()
+                && sources().client().ofAnyCache(VALUES).isEmpty() && sources().client().ofAnyCache(PRESET).isEmpty()
                 && shared.get(NEAR_CACHE) == NearSettings.Mode.OFF
                 && !isLocal()
                 && !shared.isState();
@@ -223,7 +232,7 @@ public final class SetupResolver {
             warn(
                     "cache '" + name + "' can lose entries despite evictable=false: each instance keeps up to "
                             + local.get(MAX_ENTRIES)
-                            + " local values, and a put evicts its key in the other instances; set values=shared for this cache");
+                            + " local values, and a put evicts its key in the other instances; set preset=shared instead of values=local for this cache");
         } else if (!isLocal && inOutage == OnUnavailable.STALE) {
             warn("on-unavailable=stale acts like miss for cache '" + name + "': it needs values=local");
         }

@@ -1,5 +1,6 @@
 package io.concord.cache.setup;
 
+import static io.concord.settings.SettingSource.OLD_CACHE;
 import static io.concord.settings.CacheSetting.EVICTABLE;
 import static io.concord.settings.CacheSetting.MAX_ENTRIES;
 import static io.concord.settings.CacheSetting.MAX_SIZE;
@@ -54,9 +55,12 @@ final class SizeChoice {
 
     private static SettingLayer chosen(CacheSources sources) {
         var own = limitsOf(sources.layer(ONE_CACHE));
-        return sources.isIrreplaceable()
-                ? own
-                : limitsOf(sources.layer(FRAMEWORK)).with(own);
+        if (sources.isIrreplaceable()) {
+            return own;
+        }
+        var all = limitsOf(sources.layer(OLD_CACHE)).with(limitsOf(sources.layer(FRAMEWORK))).with(own);
+        // With the shared preset, no limit implies evictable.
+        return sources.ofPreset(EVICTABLE).map(ofPreset -> all.with(EVICTABLE, sources.chosen(EVICTABLE).orElse(ofPreset))).orElse(all);
     }
 
     /** A limit makes a cache evictable, unless the same source says otherwise. */

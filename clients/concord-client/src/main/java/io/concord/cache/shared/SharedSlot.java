@@ -1,5 +1,6 @@
 package io.concord.cache.shared;
 
+import io.concord.cache.operation.LoadedEntries;
 import io.concord.cache.operation.CacheEntries;
 import io.concord.cache.operation.ClusterBackend;
 import io.concord.cache.operation.Content;
@@ -66,6 +67,15 @@ public record SharedSlot(
                 ? cluster.integration().readThrough(cluster.stored(key), name, caller, cluster.checked(resultType))
                 : entries().with(typed()).read(cluster.stored(key), name, caller);
         return found.thenApply(state -> new ReadResult(state.value(), LoadOwner.UNDECIDED));
+    }
+
+    @Override
+    public CompletionStage<ReadResult> readPut() {
+        if (!cluster.keepsPuts()) {
+            return EntrySlot.super.readPut();
+        }
+        return lenient().readEncoded(name).thenApplyAsync(found -> new ReadResult(
+                found.entry().filter(LoadedEntries::isPut).map(put -> typed().decoded(name, put.value())).orElse(null), LoadOwner.UNDECIDED), caller);
     }
 
     /** The claim is the only request, unless a read does more than ask the cluster. */
@@ -180,7 +190,7 @@ public record SharedSlot(
 
     @Override
     public CompletionStage<?> put(Object value, Set<String> tags) {
-        return put(value, encoded(value, tags, resultType));
+        return put(value, encoded(value, cluster.tagsOfPut(tags), resultType));
     }
 
     private CompletionStage<?> put(Object value, Content content) {
@@ -191,7 +201,7 @@ public record SharedSlot(
     public Held hold(Object value, Set<String> tags) {
         var content = encoded(value, tags, resultType);
         return new Held() {
-            /** Below format level 4, the cluster checks no put. */
+            /** Below format level 4, the cluster checks no put. With {@code evictable=false}, the last put wins. */
             private volatile boolean isUnchecked;
 
             @Override
@@ -216,7 +226,7 @@ public record SharedSlot(
                 return cluster.requests()
                         .evict(name, content.tags(), Math.max(0, since))
                         .thenApply(evicted -> {
-                            isUnchecked = evicted.stamp() == 0;
+                            isUnchecked = evicted.stamp() == 0 || cluster.keepsEntries();
                             if (isUnchecked) {
                                 return ANY_TIME;
                             }

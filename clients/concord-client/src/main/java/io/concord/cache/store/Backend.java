@@ -63,6 +63,16 @@ public interface Backend extends Relay.Store {
         return false;
     }
 
+    /** See {@link Retention#PUTS}. */
+    default boolean keepsPuts() {
+        return false;
+    }
+
+    /** Counts the removals that have happened only after their batch. */
+    default long lateRemovals() {
+        return 0;
+    }
+
     /** Returns whether the values stay in this instance now. */
     default boolean isLocal() {
         return false;
@@ -138,8 +148,12 @@ public interface Backend extends Relay.Store {
     /** Clears the cache for the application. Completes with whether there were entries. */
     CompletionStage<Boolean> clear();
 
-    /** Removes entries without the cache's writer and statistics. */
+    /** Removes entries without the cache's writer and statistics. Spares the puts if the cache {@link #keepsPuts}. */
     CompletionStage<?> discard(Scope scope);
+
+    default CompletionStage<?> discardWithPuts(Scope scope) {
+        return discard(scope);
+    }
 
     /** One entry, as one call uses it. */
     interface EntrySlot {
@@ -185,6 +199,11 @@ public interface Backend extends Relay.Store {
         boolean isAwaited();
 
         CompletionStage<ReadResult> read();
+
+        /** Like {@link #read}, but misses a loaded value. Only a cache that {@link #keepsPuts} can tell a put. */
+        default CompletionStage<ReadResult> readPut() {
+            return read().thenApply(ignored -> new ReadResult(null, LoadOwner.UNDECIDED));
+        }
 
         /** Reads the entry, and claims its load if it is missing. */
         CompletionStage<ReadResult> claim(long loader, int millis);

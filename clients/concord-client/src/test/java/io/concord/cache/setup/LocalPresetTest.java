@@ -59,7 +59,17 @@ class LocalPresetTest {
     }
 
     @Test
-    void hibernates_timestamps_are_not_stored_by_reference_and_never_expire() {
+    void a_region_of_hibernate_stays_evictable_with_the_shared_preset() {
+        var books = cache("com.acme.Book", "preset=shared");
+        assertThat(books.ofSharedValues().keepsPuts()).isTrue();
+
+        books.noteRegion();
+
+        assertThat(books.ofSharedValues().keepsEntries()).isFalse();
+        assertThat(books.ofSharedValues().eviction().evictable()).contains(true);
+    }
+
+    @Test void hibernates_timestamps_are_not_stored_by_reference_and_never_expire() {
         var timestamps = cache("default-update-timestamps-region", "preset=local");
 
         assertThat(timestamps.storesByReference()).isFalse();

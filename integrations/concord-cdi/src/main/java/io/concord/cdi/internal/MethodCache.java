@@ -1,5 +1,6 @@
 package io.concord.cdi.internal;
 
+import io.concord.cache.internal.KeptPuts;
 import io.concord.cache.internal.Availability;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CachedResults;
@@ -127,7 +128,7 @@ final class MethodCache implements Availability.Policy {
     Changes begin(CacheTransaction ofCall, boolean atOnce, boolean puts) {
         var call = context(Object.class);
         // The start of a JTA transaction is only an estimate, so a put counts from its call.
-        if (puts) {
+        if (puts && !KeptPuts.in(results)) {
             results.refreshStamp().toCompletableFuture().join();
         }
         return new Changes(call, ofCall, atOnce);
@@ -183,7 +184,10 @@ final class MethodCache implements Availability.Policy {
                 } catch (UnavailableException | IndeterminateException | CacheWriterException e) {
                     throw e;
                 } catch (RuntimeException e) {
-                    // Fails if the old value stays, for example without the permission to write.
+                    if (KeptPuts.in(results)) {
+ throw e;
+ }
+ // Fails if the old value stays, for example without the permission to write.
                     await(results.in(call).evict(key));
                     notStored(e);
                 }

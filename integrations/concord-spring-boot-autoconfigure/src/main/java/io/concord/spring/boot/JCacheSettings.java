@@ -1,5 +1,6 @@
 package io.concord.spring.boot;
 
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import io.concord.jcache.api.CachePatterns;
 import io.concord.jcache.api.ConcordCaches;
 import io.concord.spi.Suspendable;
@@ -62,14 +63,27 @@ final class JCacheSettings implements BeanPostProcessor, PriorityOrdered, SmartI
                 settings("spring.jpa.properties.concord"),
                 "Hibernate does not pass it to Concord; remove the prefix spring.jpa.properties");
         if (beans.containsBean("concordCacheManagerBuilder")) {
-            warn(
-                    Stream.of("redis", "caffeine").flatMap(other -> settings("spring.cache." + other)),
-                    "Concord is the cache manager; use concord.cache");
+            warnOfOldCache();
             warn(
                     settings("spring.cache.jcache.config"),
                     "Concord is the cache manager; use concord.cache, or set spring.cache.type=jcache to read a file of Ehcache 3");
         } else if (settings(ConcordCacheProperties.PREFIX).findAny().isPresent()) {
             warnWithoutSpringManager();
+        }
+    }
+
+    private void warnOfOldCache() {
+        var old = new OldCache(environment);
+        boolean hasPreset = StarterSettings.in(environment).entrySet().stream().anyMatch(setting -> setting.toString().matches("(?i).*[.]preset=\\s*(local|shared)\\s*"));
+        var adopted = hasPreset ? old.origin.replaceAll("[.-]", "") : "";
+        warn(
+                Stream.of("redis", "caffeine").flatMap(other -> settings("spring.cache." + other)).filter(name -> !name.replaceAll("[.-]", "").equals(adopted)),
+                "Concord is the cache manager; use concord.cache");
+        if (hasPreset) {
+            old.warnOfIgnoredOptions();
+        }
+        if (beans instanceof ConfigurableListableBeanFactory all) {
+            OldCache.warnOfBeans(all);
         }
     }
 

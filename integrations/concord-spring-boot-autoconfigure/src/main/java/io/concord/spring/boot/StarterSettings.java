@@ -43,6 +43,7 @@ final class StarterSettings {
             starter.add(PREFIX, "enable-statistics", "false");
         }
         starter.addDefaults(binder);
+ new OldCache(environment).addTo(starter.settings);
         binder.bind(PREFIX + ".caches", CACHES)
                 .orElseGet(Map::of)
                 .forEach((cache, texts) -> texts.forEach((written, text) ->
@@ -82,7 +83,7 @@ final class StarterSettings {
                     .ifBound(text -> add(PREFIX + ".defaults", name, text));
         }
         // The client's variable overrides these defaults only if it arrives as a property.
-        Stream.concat(TYPES.keySet().stream(), Stream.of("preset", "enable-statistics"))
+        Stream.concat(TYPES.keySet().stream(), Stream.of("enable-statistics"))
                 .filter(name -> !IN_CACHE_SETTINGS.contains(name))
                 .map(name -> ConcordClientProperties.PREFIX + "." + name)
                 .forEach(key -> binder.bind(key, String.class).ifBound(text -> settings.put(key, text)));

@@ -81,7 +81,7 @@ class PresetTest {
                 .run(context -> assertThat(context)
                         .getFailure()
                         .rootCause()
-                        .hasMessageContainingAll(key, "'fast'", "must be local or none"));
+                        .hasMessageContainingAll(key, "'fast'", "must be local, shared or none"));
     }
 
     private static ConcordSpringCache prices(ApplicationContext context) {

@@ -1,0 +1,191 @@
+package io.concord.spring;
+
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.params.provider.ValueSource;
+import java.util.function.Consumer;
+import io.concord.jcache.api.NearCacheStatistics;
+import org.junit.jupiter.api.Test;
+import io.concord.jcache.api.RefusedException;
+import java.util.List;
+import java.util.ArrayList;
+import org.springframework.cache.annotation.EnableCaching;
+import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.springframework.transaction.support.TransactionTemplate;
+import java.util.concurrent.CompletableFuture;
+import io.concord.embedded.ConcordTest;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import static org.awaitility.Awaitility.await;
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import org.springframework.cache.Cache;
+import org.springframework.cache.annotation.CachePut;
+import org.springframework.cache.annotation.Cacheable;
+
+/** With {@code preset=shared}, a put is never lost, and a load is never stale. */
+@ConcordTest
+class SharedPresetTest {
+    private static final CacheSettings SHARED = CacheSettings.DEFAULTS.with("preset", "shared");
+
+    private final List<AnnotationConfigApplicationContext> contexts = new ArrayList<>();
+    private final TransactionTemplate transaction = new TransactionTemplate(new NoResources());
+
+    @EnableCaching
+    static class Caching {}
+
+    static class Codes {
+        @CachePut(cacheNames = "codes", key = "#p0")
+        public Object save(Object key, Object code, Runnable meanwhile) {
+            meanwhile.run();
+            return code;
+        }
+
+        @Cacheable(cacheNames = "codes", key = "#p0")
+        public String find(String key, Supplier<String> database) {
+            return database.get();
+        }
+    }
+
+    private record Instance(Codes methods, ConcordSpringCache cache) {
+        /** Runs on another thread, outside of this thread's transaction. */
+        void elsewhere(Consumer<Cache> step) {
+            CompletableFuture.runAsync(() -> step.accept(cache)).join();
+        }
+
+        @Nullable Object get(String key) {
+            return cache.get(key, Object.class);
+        }
+    }
+
+    private Instance start(CacheSettings settings) {
+        var context = new AnnotationConfigApplicationContext();
+        contexts.add(context);
+        context.register(Caching.class, Codes.class);
+        context.registerBean(ConcordCacheManager.class, () -> ConcordCacheManager.builder().cacheDefaults(settings).build());
+        context.refresh();
+        return new Instance(context.getBean(Codes.class), requireNonNull(context.getBean(ConcordCacheManager.class).getConcordCache("codes")));
+    }
+
+    @AfterEach
+    void close() {
+        contexts.forEach(AnnotationConfigApplicationContext::close);
+    }
+
+    @Test
+    void a_put_acts_at_once_and_outlasts_a_rollback() {
+        var one = start(SHARED);
+        var other = start(SHARED);
+
+        transaction.executeWithoutResult(status -> {
+            one.cache.evict("alice");
+            one.methods.save("alice", "4711", () -> {});
+            assertThat(one.get("alice")).isEqualTo("4711");
+            other.elsewhere(cache -> assertThat(other.get("alice")).isEqualTo("4711"));
+            status.setRollbackOnly();
+        });
+
+        assertThat(other.get("alice")).isEqualTo("4711");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void the_last_of_two_racing_puts_wins(boolean hasPreset) {
+        var settings = hasPreset ? SHARED : CacheSettings.DEFAULTS.withEvictable(false);
+        var one = start(settings);
+        var other = start(settings);
+
+        one.methods.save("alice", "last", () -> other.elsewhere(cache -> cache.put("alice", "first")));
+
+        assertThat(other.get("alice")).isEqualTo("last");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_commit_evicts_the_loads_since_its_eviction_but_no_put(boolean clears) {
+        var one = start(SHARED);
+        var other = start(SHARED);
+        var keys = List.of("earlier", "put", "created", "loaded");
+        other.cache.put("earlier", "1");
+
+        transaction.executeWithoutResult(status -> {
+            keys.forEach(clears ? key -> one.cache.clear() : one.cache::evict);
+            other.elsewhere(cache -> {
+                cache.put("put", "2");
+                cache.putIfAbsent("created", "3");
+                other.methods.find("loaded", () -> "stale");
+                assertThat(other.get("loaded")).isEqualTo("stale");
+            });
+            assertThat(keys.stream().map(one::get)).containsExactly(null, "2", "3", null);
+        });
+
+        assertThat(keys.stream().map(other::get)).containsExactly(null, "2", "3", null);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_commit_refuses_a_load_that_is_under_way(boolean clears) {
+        var one = start(SHARED);
+        var other = start(SHARED);
+        var begun = new CompletableFuture<Boolean>();
+        var row = new CompletableFuture<String>();
+
+        var load = requireNonNull(transaction.execute(status -> {
+            Stream.of("alice").forEach(clears ? key -> one.cache.clear() : one.cache::evict);
+            var slow = CompletableFuture.supplyAsync(() -> other.methods.find("alice", () -> {
+                begun.complete(true);
+                return row.join();
+            }));
+            begun.join();
+            return slow;
+        }));
+        row.complete("stale");
+
+        assertThat(load.join()).isEqualTo("stale");
+        assertThat(other.get("alice")).isNull();
+    }
+
+    @Test
+    void a_rollback_evicts_its_loads_but_no_later_put() {
+        var one = start(SHARED);
+        var other = start(SHARED);
+
+        transaction.executeWithoutResult(status -> {
+            one.methods.find("alice", () -> "uncommitted");
+            one.methods.find("bob", () -> "uncommitted");
+            other.elsewhere(cache -> cache.put("bob", "4711"));
+            status.setRollbackOnly();
+        });
+
+        assertThat(other.get("alice")).isNull();
+        assertThat(other.get("bob")).isEqualTo("4711");
+    }
+
+    @Test
+    void a_put_that_cannot_be_stored_throws_and_leaves_the_earlier_one() {
+        var one = start(SHARED.withMaxEntries(1));
+        one.cache.put("alice", "4711");
+
+        assertThatThrownBy(() -> one.methods.save("bob", "0815", () -> {})).isInstanceOf(RefusedException.class);
+        assertThatThrownBy(() -> one.methods.save("alice", Thread.currentThread(), () -> {})).hasMessageContaining("Thread");
+        assertThatThrownBy(() -> one.cache.put(new Object(), "0815")).hasMessageContaining("as its key");
+
+        assertThat(one.methods.find("bob", () -> "loaded")).isEqualTo("loaded");
+        assertThat(one.get("bob")).isNull();
+        assertThat(one.get("alice")).isEqualTo("4711");
+    }
+
+    @Test
+    void hits_are_copies_from_the_near_cache() {
+        var one = start(SHARED);
+        var near = one.cache.getNativeCache().unwrap(NearCacheStatistics.class);
+        one.cache.put("alice", new ArrayList<>(List.of("tea")));
+
+        await().until(() -> one.get("alice") != null && near.localHits() > 0);
+        requireNonNull(one.cache.get("alice", List.class)).clear();
+
+        assertThat(one.get("alice")).isEqualTo(List.of("tea"));
+    }
+}
