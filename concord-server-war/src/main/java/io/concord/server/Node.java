@@ -199,7 +199,10 @@ public final class Node implements AutoCloseable {
                         limits.transactionOperationsMax(),
                         limits.transactionBytesMax(),
                         leasesMax),
-                new MemoryGuard(() -> log.localView().memoryBytes(), member.cluster()::memoryBytesMax),
+                new MemoryGuard(
+                        () -> log.localView().memoryBytes(),
+                        member.cluster()::memoryBytesMax,
+                        member.cluster()::isDiskNearlyFull),
                 access,
                 member.cacheUse(),
                 member.subscribers().confirmations());

@@ -66,6 +66,28 @@ class EvictionTest {
     }
 
     @Test
+    void a_full_cache_that_was_evictable_keeps_its_entries_and_leaves_room_for_other_data() {
+        var pages = cache("pages", CacheSettings.DEFAULTS);
+        IntStream.range(0, 20).forEach(key -> entries(pages).put(key, new byte[50_000]));
+        entries(cache("codes", CacheSettings.DEFAULTS)).put("alice", "1234");
+        properties.put("concord.client.caches.codes.evictable", "false");
+        var codes = cache("codes", CacheSettings.DEFAULTS);
+
+        assertThatThrownBy(() -> overfill(codes)).hasMessageContainingAll("storage-full", "90 %");
+
+        await().untilAsserted(() -> assertThat(entries(pages)).isEmpty());
+        assertThat(entries(codes)).hasSize(76);
+        assertThat(entries(codes).replace("alice", "1234", "5678")).isTrue();
+        assertThat(codes.get("bob", () -> "loaded")).isEqualTo("loaded");
+        assertThat(entries(codes).containsKey("bob")).isFalse();
+        client().createCache("com.ibm.ws.session.attr.shop", new MutableConfiguration<>())
+                .put("bob", new byte[200_000]);
+        try (var concord = store.connect()) {
+            assertThat(concord.locks().tryAcquire("nightly")).isPresent();
+        }
+    }
+
+    @Test
     void a_limited_cache_takes_in_keys_that_become_popular() {
         var books = cache("books", TEN);
         fill(books);

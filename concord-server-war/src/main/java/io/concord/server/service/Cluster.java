@@ -13,6 +13,11 @@ public interface Cluster {
      */
     long memoryBytesMax();
 
+    /** Returns whether a member that reported recently has too little disk space for a snapshot. */
+    default boolean isDiskNearlyFull() {
+        return false;
+    }
+
     /** Returns why this node cannot serve requests again without a restart; empty while it is healthy. */
     Optional<String> failure();
 

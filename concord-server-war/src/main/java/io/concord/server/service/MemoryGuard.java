@@ -1,5 +1,6 @@
 package io.concord.server.service;
 
+import io.concord.core.doctor.Thresholds;
 import io.concord.core.model.Namespace;
 import io.concord.core.operation.DataOperation;
 import io.concord.core.operation.Operation;
@@ -7,10 +8,13 @@ import io.concord.core.operation.Transaction;
 import io.concord.core.protocol.ErrorCode;
 import io.concord.core.state.KeyspaceView;
 import io.concord.core.state.NamespaceSummary;
+import io.concord.server.service.cache.KeptCaches;
 import io.concord.server.service.cache.MemoryShares;
 import java.lang.System.Logger.Level;
 import java.util.Comparator;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -28,15 +32,37 @@ public final class MemoryGuard {
 
     private static final int NAMED_MAX = 3;
 
+    private static final String MAKE_ROOM =
+            "Delete entries or leases, make caches evictable, give every member more memory, or"
+                    + " free disk space if the disk of a member is nearly full";
+    private static final String KEPT_RULE = "caches with preset=shared or evictable=false stop growing at "
+            + Thresholds.MEMORY_PERCENT_CACHES_END
+            + " % of the store's limit, with the writes under way, to leave room for"
+            + " locks, sessions and configuration: ";
+    private static final String KEPT_REMEDY =
+            "Evict entries, give the largest caches a time-to-live, set evictable=true for caches"
+                    + " that may lose entries, or give every member more memory";
+
     private final LongSupplier usedBytes;
     private final LongSupplier limitBytes;
+    private final BooleanSupplier isDiskNearlyFull;
     private final AtomicBoolean warned = new AtomicBoolean();
+
+    /** The growth of kept caches by this node's writes under way. Without it, a burst would fill the store. */
+    private final AtomicLong reservedBytes = new AtomicLong();
+
+    /** Creates the guard of a store without a disk. */
+    public MemoryGuard(LongSupplier usedBytes, LongSupplier limitBytes) {
+        this(usedBytes, limitBytes, () -> false);
+    }
 
     /**
      * @param usedBytes approximate memory that the state uses
      * @param limitBytes how much it may use
+     * @param isDiskNearlyFull see {@link Cluster#isDiskNearlyFull}
      */
-    public MemoryGuard(LongSupplier usedBytes, LongSupplier limitBytes) {
+    public MemoryGuard(LongSupplier usedBytes, LongSupplier limitBytes, BooleanSupplier isDiskNearlyFull) {
+        this.isDiskNearlyFull = isDiskNearlyFull;
         this.usedBytes = usedBytes;
         this.limitBytes = limitBytes;
     }
@@ -56,22 +82,47 @@ public final class MemoryGuard {
      * Checks that there is room for an operation, or that it cannot make the state larger.
      *
      * @param isVisible whether the caller may learn the name and size of a namespace
+     * @return the bytes that are now reserved for the operation; {@link #release} them when it has ended
      * @throws RequestFailure {@link ErrorCode#STORAGE_FULL} otherwise
      */
-    void check(Operation operation, KeyspaceView view, Predicate<Namespace> isVisible) {
+    long check(Operation operation, KeyspaceView view, Predicate<Namespace> isVisible) {
         var shares = shares(view);
         warn(shares.used() - shares.caches(), shares.limit());
-        boolean isFull = shares.used() > shares.limit();
-        if (operation.grows() && (isFull || (shares.cachesMax() == 0 && fillsCache(operation, view)))) {
-            throw new RequestFailure(
-                    ErrorCode.STORAGE_FULL,
-                    (isFull ? "" : "other data leaves no room for caches: ") + "the store uses " + shares.used()
-                            + " bytes of memory; the limit is " + shares.limit()
-                            + " (concord.limits.heap-percent-max, concord.limits.store-bytes-max; the smallest of all"
-                            + " members). It holds " + contents(shares, view, isVisible)
-                            + ". Delete entries or leases, make caches evictable, give every member more memory, or"
-                            + " free disk space if the disk of a member is nearly full");
+        if (!operation.grows()) {
+            return 0;
         }
+        // An overwrite needs no memory, but it makes the Raft log longer.
+        if (shares.used() > shares.limit()
+                && (!KeptCaches.onlyOverwrites(operation, view) || isDiskNearlyFull.getAsBoolean())) {
+            throw full(usage(shares, view, isVisible) + MAKE_ROOM);
+        }
+        if (shares.cachesMax() == 0 && fillsCache(operation, view)) {
+            throw full("other data leaves no room for caches: " + usage(shares, view, isVisible) + MAKE_ROOM);
+        }
+        long growth = KeptCaches.growthBytes(operation, view);
+        if (growth > 0 && !reserve(growth, shares.roomForKeptCaches())) {
+            throw full(KEPT_RULE + usage(shares, view, isVisible) + KEPT_REMEDY);
+        }
+        return growth;
+    }
+
+    /** The last write may exceed the room. Evictable caches then refuse their writes at once, and do not wait for a tiny share. */
+    private boolean reserve(long bytes, long room) {
+        return reservedBytes.getAndUpdate(reserved -> reserved < room ? reserved + bytes : reserved) < room;
+    }
+
+    void release(long bytes) {
+        reservedBytes.addAndGet(-bytes);
+    }
+
+    private static RequestFailure full(String message) {
+        return new RequestFailure(ErrorCode.STORAGE_FULL, message);
+    }
+
+    private static String usage(MemoryShares shares, KeyspaceView view, Predicate<Namespace> isVisible) {
+        return "the store uses " + shares.used() + " bytes of memory; the limit is " + shares.limit()
+                + " (concord.limits.heap-percent-max, concord.limits.store-bytes-max; the smallest of all"
+                + " members). It holds " + contents(shares, view, isVisible) + ". ";
     }
 
     private MemoryShares shares(KeyspaceView view) {
@@ -116,10 +167,11 @@ public final class MemoryGuard {
             LOG.log(
                     Level.WARNING,
                     "the store uses {0} bytes of memory, more than {1} % of its limit of {2} bytes; above the limit,"
-                            + " writes that add data are refused",
+                            + " writes that add data are refused. Caches with evictable=false refuse new entries at {3} %",
                     Long.toString(used),
                     Integer.toString(WARN_PERCENT),
-                    Long.toString(limit));
+                    Long.toString(limit),
+                    Integer.toString(Thresholds.MEMORY_PERCENT_CACHES_END));
         } else if (!high && used < limit / 100 * (WARN_PERCENT - 10)) {
             warned.set(false);
         }

@@ -253,23 +253,30 @@ public final class StoreService {
         return permitted;
     }
 
-    /**
-     * Returns the command that carries an operation, after checking the limits.
-     *
-     * @param firstMillis the time of the first attempt, as the caller knows it
-     * @param rulesRevision revision of the rules that allow the operation
-     */
-    Command.Write command(WriteContext context, long firstMillis, Operation operation, long rulesRevision) {
+    /** Checks the limits. Returns the bytes that are reserved for the operation until {@link #release}. */
+    long reserve(Caller caller, Operation operation) {
         limitCheck.check(operation);
         var local = log.localView();
         if (!local.isLoaded()) {
             throw UnavailableException.loadingSnapshot();
         }
-        memory.check(
+        return memory.check(
                 operation,
                 local,
-                namespace -> access.allows(
-                        context.caller(), local.rules(), List.of(Permission.whole(Verb.READ, namespace))));
+                namespace -> access.allows(caller, local.rules(), List.of(Permission.whole(Verb.READ, namespace))));
+    }
+
+    void release(long reservedBytes) {
+        memory.release(reservedBytes);
+    }
+
+    /**
+     * Returns the command that carries an operation.
+     *
+     * @param firstMillis the time of the first attempt, as the caller knows it
+     * @param rulesRevision revision of the rules that allow the operation
+     */
+    Command.Write command(WriteContext context, long firstMillis, Operation operation, long rulesRevision) {
         context.caller().auditRecord().submitted(context.requestId(), operation);
         return new Command.Write(
                 originOf(context, firstMillis, operation, rulesRevision),

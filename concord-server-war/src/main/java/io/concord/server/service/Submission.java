@@ -47,6 +47,7 @@ final class Submission {
     private boolean hasReads;
     private long recallWaitMillis = Long.MAX_VALUE;
     private long recallPauseMillis = 1;
+    private long reservedBytes;
 
     /** @param fence the lock that the caller must still hold when a write is carried out; empty for none */
     Submission(StoreService store, ReplicatedLog log, Caller caller, Deadline deadline, Optional<Fence> fence) {
@@ -103,7 +104,7 @@ final class Submission {
         long waitedMillis = deadline.timeout().toMillis() - leftMillis;
         if (waitedMillis >= Math.min(ROOM_WAIT_MILLIS_MAX, leftMillis)
                 || writes.stream().noneMatch(write -> store.awaitsRoom(write.operation))) {
-            return decide(local);
+            return decideAndRelease(local);
         }
         return viewAfter(ROOM_POLL_MILLIS)
                 .handle((view, failure) -> failure == null ? withRoom(view) : fail(writes, failure))
@@ -115,6 +116,15 @@ final class Submission {
         return new CompletableFuture<Deadline>()
                 .completeOnTimeout(deadline, millis, TimeUnit.MILLISECONDS)
                 .thenCompose(log::linearizableView);
+    }
+
+    private CompletionStage<Void> decideAndRelease(KeyspaceView local) {
+        try {
+            return decide(local).whenComplete((done, failure) -> store.release(reservedBytes));
+        } catch (RuntimeException e) {
+            store.release(reservedBytes);
+            throw e;
+        }
     }
 
     private CompletionStage<Void> decide(KeyspaceView local) {
@@ -267,8 +277,9 @@ final class Submission {
         private void prepare(KeyspaceView view) {
             store.access().recordGranted(caller, permissions);
             var inLog = fence == null ? operation : fence.guarded(context, operation, view);
-            command = store.command(
-                    context, firstMillis.getAsLong(), inLog, view.rules().revision());
+            long first = firstMillis.getAsLong();
+            reservedBytes += store.reserve(caller, inLog);
+            command = store.command(context, first, inLog, view.rules().revision());
         }
 
         /** An attempt whose leader was lost may have been carried out under the old rules. Then a refusal would be untrue. */

@@ -61,8 +61,9 @@ class MemoryGuardTest {
         check(990);
 
         assertThat(warnings)
-                .containsExactly("the store uses 801 bytes of memory, more than 80 % of its limit of 1000 bytes;"
-                        + " above the limit, writes that add data are refused");
+                .containsExactly(
+                        "the store uses 801 bytes of memory, more than 80 % of its limit of 1000 bytes;"
+                                + " above the limit, writes that add data are refused. Caches with evictable=false refuse new entries at 90 %");
     }
 
     @Test

@@ -28,7 +28,16 @@ record MemoryLimits(
     long memoryBytesMax() {
         return others.freshReports()
                 .mapToLong(MemberReport::memoryBytesMax)
-                .reduce(ownMemoryBytesMax(keyspace.view().memoryBytes()), Math::min);
+                .reduce(
+                        Math.min(
+                                configuredMemoryBytesMax(),
+                                ownMemoryBytesMax(keyspace.view().memoryBytes())),
+                        Math::min);
+    }
+
+    boolean isDiskNearlyFull() {
+        return lacksDiskFor(keyspace.view().memoryBytes())
+                || others.freshReports().anyMatch(MemoryLimits::lacksDisk);
     }
 
     /**
@@ -40,7 +49,7 @@ record MemoryLimits(
         var view = keyspace.view();
         long present = view.historyView().bytesMax();
         long wanted = others.freshReports()
-                .mapToLong(report -> report.memoryBytesMax() == Math.max(0, report.memoryBytes() - 1)
+                .mapToLong(report -> lacksDisk(report)
                         ? present
                         : MemoryShares.of(view, report.memoryBytesMax()).historyMax())
                 .reduce(MemoryShares.of(view, configuredMemoryBytesMax()).historyMax(), Math::min);
@@ -58,9 +67,14 @@ record MemoryLimits(
      * space one after the other, and while a snapshot fits again after a few deletions.
      */
     long ownMemoryBytesMax(long state) {
-        var most = configuredMemoryBytesMax();
-        return replica.get().snapshotFailed() && freeBytes.getAsLong() < state + LOG_BYTES_LEFT_MIN
-                ? Math.min(most, Math.max(0, state - 1))
-                : most;
+        return lacksDiskFor(state) ? Math.max(0, state - 1) : configuredMemoryBytesMax();
+    }
+
+    private boolean lacksDiskFor(long state) {
+        return replica.get().snapshotFailed() && freeBytes.getAsLong() < state + LOG_BYTES_LEFT_MIN;
+    }
+
+    private static boolean lacksDisk(MemberReport report) {
+        return report.memoryBytesMax() == Math.max(0, report.memoryBytes() - 1);
     }
 }

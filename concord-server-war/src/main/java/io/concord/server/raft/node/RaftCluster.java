@@ -178,6 +178,11 @@ final class RaftCluster implements Cluster, Quorum {
         return memory.memoryBytesMax();
     }
 
+    @Override
+    public boolean isDiskNearlyFull() {
+        return memory.isDiskNearlyFull();
+    }
+
     OptionalLong newHistoryShare() {
         return memory.newHistoryShare();
     }

@@ -1,5 +1,6 @@
 package io.concord.server.service.cache;
 
+import io.concord.core.doctor.Thresholds;
 import io.concord.core.state.KeyspaceView;
 
 /**
@@ -10,7 +11,7 @@ import io.concord.core.state.KeyspaceView;
  * @param caches used by evictable namespaces
  */
 public record MemoryShares(long limit, long used, long caches, long history) {
-    private static final double CACHES_END = 0.9;
+    private static final double CACHES_END = Thresholds.MEMORY_PERCENT_CACHES_END / 100.0;
     private static final double HISTORY_END = 0.95;
     private static final int HISTORY_PERCENT = 20;
 
@@ -39,6 +40,11 @@ public record MemoryShares(long limit, long used, long caches, long history) {
     /** Returns the size above which caches lose entries. */
     public long cachesMax() {
         return (long) (CACHES_KEEP * freeForCaches());
+    }
+
+    /** Returns how much {@linkplain KeptCaches kept caches} may grow. At 0 or less, evictable caches have no share left. */
+    public long roomForKeptCaches() {
+        return (long) (CACHES_END * limit) - firm();
     }
 
     public boolean cachesMayGrow() {

@@ -57,6 +57,7 @@ class RaftClusterTest {
         snapshotFailed = true;
         leading = leading(true);
 
+        assertThat(cluster.isDiskNearlyFull()).isTrue();
         assertThat(cluster.memoryBytesMax()).isLessThan(size);
         assertThat(cluster.localReport().memoryBytesMax())
                 .as("what other members learn")
@@ -64,6 +65,15 @@ class RaftClusterTest {
 
         freeBytes = 100 << 20;
         assertThat(cluster.memoryBytesMax()).isGreaterThan(size);
+    }
+
+    @Test
+    void the_report_of_a_member_tells_a_full_disk_from_a_full_heap() {
+        cluster.received(memoryReport(400, 300));
+        assertThat(cluster.isDiskNearlyFull()).isFalse();
+
+        cluster.received(memoryReport(400, 399));
+        assertThat(cluster.isDiskNearlyFull()).isTrue();
     }
 
     /** With the leader's own limit, the history alone could fill a smaller member, and no deletion would help. */

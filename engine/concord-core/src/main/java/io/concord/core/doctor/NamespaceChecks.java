@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds namespaces that refuse writes, and caches that cannot make room. */
+/** Finds namespaces that refuse writes, caches that cannot make room, and caches that make room although they should not. */
 final class NamespaceChecks {
     private static final int NAMED_MAX = 10;
     private static final String MAKE_EVICTABLE = "'concord namespace update NAME --evictable true'";
@@ -33,10 +33,24 @@ final class NamespaceChecks {
         var caches = largestFirst.stream()
                 .filter(space -> looksLikeCache(space, view))
                 .toList();
-        return Stream.concat(
+        return Stream.of(
                         largestFirst.stream().flatMap(space -> full(space).stream()),
-                        caches.isEmpty() ? Stream.empty() : Stream.of(suggestion(caches)))
+                        caches.isEmpty() ? Stream.<Finding>empty() : Stream.of(suggestion(caches)),
+                        overridden(view))
+                .flatMap(findings -> findings)
                 .toList();
+    }
+
+    /** No warning, because the operator may have chosen this as a repair. */
+    private static Stream<Finding> overridden(KeyspaceView view) {
+        return view.namespaces().stream()
+                .filter(space -> space.isEvictable() && space.eviction().byApplication() == Evictable.NO)
+                .map(space -> Finding.ok(
+                        Check.NAMESPACE,
+                        Subject.of(space.namespace().name()),
+                        Measure.words(
+                                "can lose entries: the operator's setting overrides the application's evictable=false."
+                                        + " To keep them, run 'concord namespace update NAME --evictable unset'")));
     }
 
     private static Optional<Finding> full(NamespaceSummary space) {

@@ -4,6 +4,7 @@ import io.concord.core.model.Entry;
 import io.concord.core.model.EvictionSettings;
 import io.concord.core.model.Namespace;
 import io.concord.core.model.NamespaceSettings;
+import io.concord.core.operation.DataOperation;
 
 /**
  * A namespace at one revision.
@@ -47,5 +48,13 @@ public record NamespaceSummary(
     /** Returns the part of {@link #memoryBytes} that an entry has. */
     public static long memoryBytesOf(Entry entry) {
         return Space.memoryBytes(bytesOf(entry), 1, entry.tags().size());
+    }
+
+    /** Returns the part of {@link #memoryBytes} that the entry of a put will have. */
+    public static long memoryBytesOf(DataOperation.Put put) {
+        return Space.memoryBytes(
+                Space.bytesOf(put.at().key(), put.value(), put.tags()),
+                1,
+                put.tags().size());
     }
 }

@@ -1,0 +1,59 @@
+package io.concord.server.service.cache;
+
+import io.concord.core.model.CacheKeys;
+import io.concord.core.model.EntryName;
+import io.concord.core.model.Evictable;
+import io.concord.core.model.FrameworkCaches;
+import io.concord.core.operation.DataOperation;
+import io.concord.core.operation.Operation;
+import io.concord.core.operation.Transaction;
+import io.concord.core.state.KeyspaceView;
+import io.concord.core.state.NamespaceSummary;
+
+/**
+ * Measures the puts into <i>kept</i> caches, which an application has opened with {@code evictable=false}. Plain entries and the
+ * {@linkplain FrameworkCaches state of frameworks} do not count, because the caches leave room for them.
+ */
+public final class KeptCaches {
+    private KeptCaches() {}
+
+    /** Returns the memory that an operation can add to kept caches. Both branches of a transaction count. */
+    public static long growthBytes(Operation operation, KeyspaceView view) {
+        if (operation instanceof Transaction transaction) {
+            return transaction
+                    .steps()
+                    .mapToLong(step -> growthBytes(step, view))
+                    .sum();
+        }
+        return unwrapped(operation) instanceof DataOperation.Put put && contains(put.at(), view)
+                ? addedBytes(put, view)
+                : 0;
+    }
+
+    /** Returns whether an operation stores only entries of kept caches that exist and do not grow. */
+    public static boolean onlyOverwrites(Operation operation, KeyspaceView view) {
+        if (operation instanceof Transaction transaction) {
+            return transaction.steps().filter(Operation::grows).allMatch(step -> onlyOverwrites(step, view));
+        }
+        return unwrapped(operation) instanceof DataOperation.Put put
+                && contains(put.at(), view)
+                && addedBytes(put, view) == 0;
+    }
+
+    private static Operation unwrapped(Operation operation) {
+        return operation instanceof DataOperation.Fill fill ? fill.put() : operation;
+    }
+
+    private static long addedBytes(DataOperation.Put put, KeyspaceView view) {
+        long before = view.get(put.at()).map(NamespaceSummary::memoryBytesOf).orElse(0L);
+        return Math.max(0, NamespaceSummary.memoryBytesOf(put) - before);
+    }
+
+    private static boolean contains(EntryName at, KeyspaceView view) {
+        return CacheKeys.contains(at.key())
+                && view.namespace(at.namespace())
+                        .filter(space -> space.eviction().byApplication() == Evictable.NO && !space.isEvictable())
+                        .isPresent()
+                && !FrameworkCaches.hasState(at.namespace().name());
+    }
+}
