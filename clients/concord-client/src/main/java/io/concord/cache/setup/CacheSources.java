@@ -13,6 +13,7 @@ import static io.concord.settings.SettingSource.ALL_CACHES;
 import static io.concord.settings.SettingSource.FRAMEWORK;
 import static io.concord.settings.SettingSource.ONE_CACHE;
 
+import io.concord.core.model.FrameworkCaches;
 import io.concord.jcache.api.CachePatterns;
 import io.concord.settings.CacheOptions;
 import io.concord.settings.CacheSetting;
@@ -24,7 +25,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
 
 /**
  * The input of a {@link CacheSetup}: a layer for each source, and the parts of a configuration that are no settings. Immutable.
@@ -39,9 +39,6 @@ public record CacheSources(
         Map<SettingSource, ExpiryRules> policies,
         TierSizes tiers,
         boolean evictableIfEmpty) {
-    private static final Pattern TIMESTAMPS =
-            Pattern.compile(".*(update-timestamps-region|UpdateTimestampsCache|TimestampsRegion)");
-
     /** Returns the sources that the client's settings fill. */
     public static CacheSources of(String name, CacheOptions client) {
         var layers = Map.of(ALL_CACHES, client.ofClient().ofAll(), ONE_CACHE, matching(client.ofClient(), name));
@@ -140,11 +137,11 @@ public record CacheSources(
 
     /** Returns whether the cache has Hibernate's timestamps. */
     public boolean isTimestamps() {
-        return TIMESTAMPS.matcher(name).matches();
+        return FrameworkCaches.hasTimestamps(name);
     }
 
     /** Returns whether the entries cannot be computed again: the default namespace, Hibernate's timestamps, Open Liberty's sessions. */
     boolean isIrreplaceable() {
-        return name.equals("default") || isTimestamps() || name.startsWith("com.ibm.ws.session.");
+        return name.equals("default") || FrameworkCaches.hasState(name);
     }
 }
