@@ -70,12 +70,13 @@ class EvictionTest {
         var pages = cache("pages", CacheSettings.DEFAULTS);
         IntStream.range(0, 20).forEach(key -> entries(pages).put(key, new byte[50_000]));
         entries(cache("codes", CacheSettings.DEFAULTS)).put("alice", "1234");
-        properties.put("concord.client.caches.codes.evictable", "false");
+        properties.put("concord.client.caches.codes.preset", "shared");
         var codes = cache("codes", CacheSettings.DEFAULTS);
 
         assertThatThrownBy(() -> overfill(codes)).hasMessageContainingAll("storage-full", "90 %");
 
         await().untilAsserted(() -> assertThat(entries(pages)).isEmpty());
+        assertThatThrownBy(() -> entries(codes).put("alice", "a longer code")).hasMessageContaining("90 %");
         assertThat(entries(codes)).hasSize(76);
         assertThat(entries(codes).replace("alice", "1234", "5678")).isTrue();
         assertThat(codes.get("bob", () -> "loaded")).isEqualTo("loaded");
