@@ -20,7 +20,9 @@ import java.util.stream.Stream;
 
 /** Resolves {@code evictable}, {@code max-entries} and {@code max-size}, which depend on each other. */
 final class SizeChoice {
-    private SizeChoice() {}
+    private static final SettingLayer NO_LIMITS = SettingLayer.EMPTY.with(MAX_ENTRIES, new SettingValue<>(0L, DEFAULT)).with(MAX_SIZE, new SettingValue<>(0L, DEFAULT));
+
+ private SizeChoice() {}
 
     /** A setting that the result lacks stays as it is in the cluster. */
     static SettingLayer ofSharedValues(CacheSources sources) {
@@ -59,8 +61,8 @@ final class SizeChoice {
             return own;
         }
         var all = limitsOf(sources.layer(OLD_CACHE)).with(limitsOf(sources.layer(FRAMEWORK))).with(own);
-        // With the shared preset, no limit implies evictable.
-        return sources.ofPreset(EVICTABLE).map(ofPreset -> all.with(EVICTABLE, sources.chosen(EVICTABLE).orElse(ofPreset))).orElse(all);
+        // With the shared preset, no limit implies evictable, and the cluster forgets the limits of earlier starts.
+        return sources.ofPreset(EVICTABLE).map(ofPreset -> NO_LIMITS.with(all).with(EVICTABLE, sources.chosen(EVICTABLE).orElse(ofPreset))).orElse(all);
     }
 
     /** A limit makes a cache evictable, unless the same source says otherwise. */

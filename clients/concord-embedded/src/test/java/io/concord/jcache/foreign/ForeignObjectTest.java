@@ -1,5 +1,6 @@
 package io.concord.jcache.foreign;
 
+import io.concord.jcache.api.ConcordCache;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.ehcache.jsr107.Eh107Configuration.fromEhcacheCacheConfiguration;
@@ -108,13 +109,16 @@ class ForeignObjectTest extends OpeningFixture {
     }
 
     @Test
-    void caffeines_shortest_time_counts_and_the_log_names_the_settings() {
+    void both_of_caffeines_times_count_and_the_log_names_the_weight() {
         caffeine.setExpireAfterAccess(HOUR_NANOS)
                 .setExpireAfterWrite(OptionalLong.of(2 * HOUR.toNanos()))
                 .setMaximumWeight(OptionalLong.of(9));
 
-        assertExpiresAfterAnHour(local(caffeine));
-        assertThat(warnings).anyMatch(line -> line.contains(TIME_TO_LIVE)).anyMatch(line -> line.contains("max-size"));
+        var cache = local(caffeine);
+
+        assertThat(((ConcordCache<?, ?>) cache).effectiveSettings().toString()).contains("time-to-live=2h", "time-to-idle=1h");
+        assertExpiresAfterAnHour(cache);
+        assertThat(warnings).singleElement().asString().contains("max-size");
     }
 
     @Test
