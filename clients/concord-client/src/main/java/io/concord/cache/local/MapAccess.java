@@ -2,7 +2,9 @@ package io.concord.cache.local;
 
 import io.concord.cache.local.values.LocalMap;
 import io.concord.core.model.Tags;
+import io.concord.core.operation.Invalidated.Slot;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The objects that a local cache without a key prefix has in memory. The caller must check that they are valid. No method counts as a use. */
@@ -43,6 +45,13 @@ public record MapAccess(LocalBackend entries) {
                 entries.fingerprints(named, Tags.NONE),
                 stamp,
                 changed.lastDigest(named.name().fingerprint()));
+    }
+
+    /** Returns whether a load with this stamp is outdated by more than the puts of this instance. */
+    public boolean isRemovedSince(Object key, long stamp) {
+        return entries.cache.refuses(new int[0], stamp, Slot.NO_DIGEST)
+                || IntStream.of(entries.fingerprints(entries.named(key), Tags.NONE))
+                        .anyMatch(fingerprint -> entries.cache.changed.isRemovedSince(fingerprint, stamp));
     }
 
     public void warnOnce(String fact, String reason) {

@@ -121,7 +121,11 @@ public final class Notifier implements Relay {
             ended.forEach(one -> one.unblock.run());
             long tick = subscriber.reader.tick();
             changes.forEach(change -> change.takeStamp(tick));
-            keys.invalidate(tick);
+            if (ended.isEmpty() && changes.size() == 1 && changes.get(0).storesValue()) {
+                changes.get(0).cache.changed.asOwnPut(() -> keys.invalidate(tick));
+            } else {
+                keys.invalidate(tick);
+            }
             keys.caches().forEach(subscriber.state()::advance);
         });
     }

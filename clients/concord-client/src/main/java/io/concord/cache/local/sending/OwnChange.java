@@ -52,6 +52,11 @@ public final class OwnChange {
                 : tick;
     }
 
+    /** Returns whether this is a put that has passed its check. Call it after {@link #takeStamp}. */
+    boolean storesValue() {
+        return check.fingerprints().length > 0 && stamp != Put.CHANGED;
+    }
+
     /** Call it without a lock, once this instance has applied the whole notice. */
     void applied() {
         onApplied.accept(stamp);

@@ -29,6 +29,9 @@ public final class ChangedKeys {
     private volatile Set<Long> foreign = Set.of();
     private volatile long all;
 
+    /** Only the writer uses it. */
+    private boolean isOwnPut;
+
     /** Rises after each change of this object. */
     private final AtomicLong version = new AtomicLong();
 
@@ -37,12 +40,14 @@ public final class ChangedKeys {
      *
      * @param digest of the value, if the invalidation is a put
      * @param stampOfOthers of the newest invalidation that has another digest
+     * @param stampOfRemoval see {@link #isRemovedSince}
      */
-    private record Last(int fingerprint, long digest, long stamp, long stampOfOthers) {
+    private record Last(int fingerprint, long digest, long stamp, long stampOfOthers, long stampOfRemoval) {
         Last then(Last next) {
+            long removal = Math.max(stampOfRemoval, next.stampOfRemoval);
             return digest == next.digest
-                    ? new Last(fingerprint, digest, Math.max(stamp, next.stamp), stampOfOthers)
-                    : new Last(fingerprint, next.digest, next.stamp, newest());
+                    ? new Last(fingerprint, digest, Math.max(stamp, next.stamp), stampOfOthers, removal)
+                    : new Last(fingerprint, next.digest, next.stamp, newest(), removal);
         }
 
         long newest() {
@@ -55,14 +60,15 @@ public final class ChangedKeys {
     }
 
     /**
-     * Buckets with one lock. Together all buckets know about 20,000 keys. A bucket begins with the newest stamp of the keys that had no room,
-     * which stands for every key that is not listed. The fields of the keys that have changed last follow, oldest first.
+     * Buckets with one lock. Together all buckets know about 20,000 keys. A bucket begins with the newest stamp and the newest removal of the keys that had no room,
+     * which stand for every key that is not listed. The fields of the keys that have changed last follow, oldest first.
      */
     // Justification of the arrays: each instance records each eviction of the fleet, and objects would keep its garbage
     // collector busy.
     private static final class Stripe {
-        private static final int FIELDS = 4;
-        private static final long[] EMPTY = {0};
+        private static final int HEAD = 2;
+        private static final int FIELDS = 5;
+        private static final long[] EMPTY = {0, 0};
 
         private final long[][] buckets = new long[BUCKETS_PER_STRIPE][];
 
@@ -73,7 +79,9 @@ public final class ChangedKeys {
         synchronized Last last(int fingerprint) {
             var bucket = buckets[bucket(fingerprint) % BUCKETS_PER_STRIPE];
             int at = find(bucket, fingerprint);
-            return at < bucket.length ? read(bucket, at) : new Last(fingerprint, Slot.NO_DIGEST, bucket[0], 0);
+            return at < bucket.length
+                    ? read(bucket, at)
+                    : new Last(fingerprint, Slot.NO_DIGEST, bucket[0], 0, bucket[1]);
         }
 
         synchronized void record(Last next) {
@@ -84,6 +92,7 @@ public final class ChangedKeys {
             bucket[at + 1] = merged.digest;
             bucket[at + 2] = merged.stamp;
             bucket[at + 3] = merged.stampOfOthers;
+            bucket[at + 4] = merged.stampOfRemoval;
         }
 
         private long[] withRoomAtEnd(int fingerprint) {
@@ -95,8 +104,9 @@ public final class ChangedKeys {
                 return buckets[index];
             }
             if (at == bucket.length) {
-                at = 1;
+                at = HEAD;
                 bucket[0] = Math.max(bucket[0], read(bucket, at).newest());
+                bucket[1] = Math.max(bucket[1], read(bucket, at).stampOfRemoval);
             }
             System.arraycopy(bucket, at + FIELDS, bucket, at, bucket.length - at - FIELDS);
             return bucket;
@@ -108,14 +118,14 @@ public final class ChangedKeys {
 
         private static long newest(long[] bucket) {
             long newest = bucket[0];
-            for (int at = 1; at < bucket.length; at += FIELDS) {
+            for (int at = HEAD; at < bucket.length; at += FIELDS) {
                 newest = Math.max(newest, read(bucket, at).newest());
             }
             return newest;
         }
 
         private static int find(long[] bucket, int fingerprint) {
-            int at = 1;
+            int at = HEAD;
             while (at < bucket.length && bucket[at] != fingerprint) {
                 at += FIELDS;
             }
@@ -123,13 +133,13 @@ public final class ChangedKeys {
         }
 
         private static Last read(long[] bucket, int at) {
-            return new Last((int) bucket[at], bucket[at + 1], bucket[at + 2], bucket[at + 3]);
+            return new Last((int) bucket[at], bucket[at + 1], bucket[at + 2], bucket[at + 3], bucket[at + 4]);
         }
     }
 
     private Last last(int fingerprint) {
         var stripe = stripes.get(bucket(fingerprint) / BUCKETS_PER_STRIPE);
-        return stripe == null ? new Last(fingerprint, Slot.NO_DIGEST, 0, 0) : stripe.last(fingerprint);
+        return stripe == null ? new Last(fingerprint, Slot.NO_DIGEST, 0, 0, 0) : stripe.last(fingerprint);
     }
 
     static int bucket(int fingerprint) {
@@ -153,6 +163,21 @@ public final class ChangedKeys {
                 || all > since;
     }
 
+    /** Every invalidation is a removal, except that of a put whose value this instance has stored. */
+    public boolean isRemovedSince(int fingerprint, long since) {
+        return last(fingerprint).stampOfRemoval > since || all > since;
+    }
+
+    /** Runs the invalidations of a put whose value this instance stores. */
+    public void asOwnPut(Runnable invalidations) {
+        isOwnPut = true;
+        try {
+            invalidations.run();
+        } finally {
+            isOwnPut = false;
+        }
+    }
+
     private static boolean isAnnounced(Set<Long> keys, long fingerprint) {
         return !keys.isEmpty() && (keys.contains(fingerprint) || keys.contains(ALL));
     }
@@ -174,7 +199,7 @@ public final class ChangedKeys {
             stripe = new Stripe();
             stripes.set(index, stripe);
         }
-        stripe.record(new Last(fingerprint, digest, stamp, 0));
+        stripe.record(new Last(fingerprint, digest, stamp, 0, isOwnPut ? 0 : stamp));
         version.incrementAndGet();
     }
 
