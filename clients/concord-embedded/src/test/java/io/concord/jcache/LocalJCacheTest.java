@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import io.concord.cache.local.Subscription;
 import io.concord.jcache.api.ConcordCache;
 import io.concord.jcache.api.UnavailableException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -338,5 +339,67 @@ class LocalJCacheTest {
         outage.close();
 
         await().atMost(LocalInstance.PATIENCE).until(() -> stale.get("tea") == null);
+    }
+
+    private void onOtherThread(Runnable request) {
+        CompletableFuture.runAsync(request, threads).join();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0", "2000"})
+    void a_thread_that_has_missed_a_key_before_can_read_and_change_it(int otherMisses) {
+        Cache<String, String> cache = open();
+        cache.put("bob", "rice");
+        assertThat(cache.get("alice")).isNull();
+        IntStream.range(0, otherMisses).forEach(key -> cache.get("guest " + key));
+        onOtherThread(() -> cache.put("alice", "tea"));
+
+        cache.put("alice", cache.get("alice") + ", milk");
+
+        assertThat(cache.get("alice")).isEqualTo("tea, milk");
+    }
+
+    @Test
+    void an_earlier_miss_does_not_let_two_callers_of_put_if_absent_win() {
+        Cache<String, String> cache = open("caches.prices.time-to-live=1m");
+        cache.put("rice", "dave");
+        assertThat(cache.get("tea")).isNull();
+        onOtherThread(() -> cache.put("tea", "alice"));
+        instances.store.advance(Duration.ofMinutes(2));
+
+        assertThat(cache.putIfAbsent("tea", "bob")).isTrue();
+        assertThat(cache.putIfAbsent("tea", "carol")).isFalse();
+    }
+
+    @Test
+    void a_slow_load_undoes_neither_a_put_that_it_has_not_read_nor_a_remove() {
+        Cache<String, String> cache = open();
+        cache.put("rice", "new");
+        assertThat(cache.getAll(Set.of("tea", "milk"))).isEmpty();
+        onOtherThread(() -> {
+            cache.remove("milk");
+            cache.putAll(Map.of("tea", "new", "milk", "new"));
+        });
+        assertThat(cache.get("milk")).isEqualTo("new");
+
+        cache.putAll(Map.of("tea", "stale", "milk", "stale"));
+
+        assertThat(cache.getAll(Set.of("tea", "milk"))).doesNotContainValue("stale");
+    }
+
+    @Test
+    void only_a_remove_right_after_contains_key_gets_a_warning() {
+        Cache<String, Integer> cache = open();
+        var keys = List.of("tea", "milk", "rice", "salt");
+        keys.forEach(key -> cache.put(key, 1));
+        assertThat(cache.containsKey("tea")).isTrue();
+        cache.remove("milk");
+        assertThat(cache.get("tea")).isOne();
+        cache.remove("tea");
+        assertThat(warnings).isEmpty();
+
+        keys.stream().filter(cache::containsKey).forEach(cache::remove);
+
+        assertThat(warnings).singleElement().asString().contains("'prices'", "remove right after containsKey");
     }
 }

@@ -10,6 +10,8 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -34,6 +36,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Generated calls of a local JCache get Ehcache's answers in one instance, and no stale value in three. */
@@ -50,8 +53,13 @@ class LocalSequencesTest {
             new TouchedExpiryPolicy(TEN_HOURS),
             new OwnPolicy());
 
+    /** The steps that never remove a key. */
+    private static final Set<String> KEEPING =
+            Set.of("get", "getAll", "getAndPut", "putIfAbsent", "load by invoke", "put", "putAll");
+
     private final LocalManagers instances = new LocalManagers();
     private final Random random = new Random(SEED);
+    private final Map<Integer, ExecutorService> pool = new TreeMap<>();
 
     private static final class OwnPolicy implements ExpiryPolicy {
         @Override
@@ -81,21 +89,28 @@ class LocalSequencesTest {
 
     @AfterEach
     void close() {
+        retireThreads();
         instances.close();
     }
 
+    private void retireThreads() {
+        pool.values().forEach(ExecutorService::shutdown);
+        pool.clear();
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"change", "load"})
-    void one_instance_answers_like_ehcache(String putAfterMiss) {
+    @CsvSource({"change, 1", "load, 1", "change, 4", "load, 4"})
+    void one_instance_answers_like_ehcache(String putAfterMiss, int threads) {
         var manager = instances.start("put-after-miss=" + putAfterMiss);
         var millis = new AtomicLong();
         var withClock = new DefaultConfiguration(getClass().getClassLoader(), new TimeSourceConfiguration(millis::get));
         try (var peer = new EhcacheCachingProvider().getCacheManager(URI.create("urn:peer"), withClock)) {
-            for (int kind = 0; kind < 4 * POLICIES.size(); kind++) {
+            // Only a cache without a loader and a writer depends on the misses of a thread.
+            for (int kind = 0; kind < 4 * POLICIES.size(); kind += threads == 1 ? 1 : 4) {
                 var tables = List.of(new PriceTable(), new PriceTable());
                 var ours = manager.createCache("prices" + kind, configuration(tables.get(0), kind));
                 var theirs = peer.createCache("prices" + kind, configuration(tables.get(1), kind));
-                compare(ours, theirs, tables, () -> {
+                compare(List.of(ours, theirs), tables, threads, () -> {
                     millis.addAndGet(TimeUnit.HOURS.toMillis(6));
                     instances.store.advance(java.time.Duration.ofHours(6));
                 });
@@ -125,25 +140,48 @@ class LocalSequencesTest {
         return table.cached((kind & 1) != 0, (kind & 2) != 0).setExpiryPolicyFactory(() -> POLICIES.get(kind / 4));
     }
 
-    private void compare(
-            Cache<Integer, String> ours, Cache<Integer, String> theirs, List<PriceTable> tables, Runnable passTime) {
+    private void compare(List<Cache<Integer, String>> caches, List<PriceTable> tables, int threads, Runnable passTime) {
+        var ours = caches.get(0);
         var history = new ArrayList<String>();
-        for (int call = 0; call < CALLS; call++) {
+        for (int call = 0; call < (threads == 1 ? CALLS : 3 * CALLS); call++) {
             if (random.nextInt(12) == 0) {
                 history.add(0, "six hours");
                 passTime.run();
             }
             int key = random.nextInt(KEYS);
             var steps = steps(key, "" + random.nextInt(3), "" + random.nextInt(3));
-            var step = steps.get(random.nextInt(steps.size()));
-            history.add(0, step.name() + " " + key);
+            var step = threads == 1 ? steps.get(random.nextInt(steps.size())) : ofPool(steps, key);
+            int number = random.nextInt(threads);
+            var thread = pool.computeIfAbsent(number, absent -> Executors.newSingleThreadExecutor());
+            history.add(0, step.name() + " " + key + " on thread " + number);
 
-            assertThat(outcome(step, ours, tables.get(0)))
+            assertThat(CompletableFuture.supplyAsync(() -> outcome(step, ours, tables.get(0)), thread)
+                            .join())
                     .as(
                             "%s with -Drandom.seed=%d, newest first: %s",
                             ours.getName(), SEED, history.stream().limit(25).toList())
-                    .isEqualTo(outcome(step, theirs, tables.get(1)));
+                    .isEqualTo(outcome(step, caches.get(1), tables.get(1)));
+            if (threads > 1 && !KEEPING.contains(step.name())) {
+                // After a removal, the put of a thread that has missed before may be a slow load.
+                retireThreads();
+            }
         }
+    }
+
+    /** Prefers reads, so that misses stay open. A put reads its keys first, because it could otherwise be a slow load. */
+    private Step ofPool(List<Step> all, int key) {
+        int choice = random.nextInt(6);
+        var names = choice < 3 ? Set.of("get", "getAll") : KEEPING;
+        var steps = all.stream()
+                .filter(step -> choice == 0 || names.contains(step.name()))
+                .toList();
+        var step = steps.get(random.nextInt(steps.size()));
+        return Set.of("put", "putAll").contains(step.name())
+                ? new Step(
+                        step.name(),
+                        cache -> cache.get(key) + " " + cache.get((key + 1) % KEYS) + " "
+                                + step.call().apply(cache))
+                : step;
     }
 
     private static String outcome(Step step, Cache<Integer, String> cache, PriceTable table) {
@@ -242,39 +280,44 @@ class LocalSequencesTest {
     private void findDuringChange(LoadStyle style, List<Cache<Integer, String>> caches, PriceTable table) {
         int key = random.nextInt(KEYS);
         var writer = caches.get(random.nextInt(3));
+        var reader = caches.get(random.nextInt(3));
+        // A thread that reads a put of its own instance may overwrite that put, as in Ehcache.
+        boolean readsPut = style == LoadStyle.GET_AGAIN_AND_PUT && reader.equals(writer);
         switch (random.nextInt(8)) {
-            case 0 -> change(writer, table, key);
+            case 0 -> change(writer, table, key, false);
             case 1 -> {
                 table.rows.put(key, "" + random.nextLong());
                 removeIfPresent(writer, key);
             }
-            case 2, 3 -> table.once(() -> change(writer, table, key));
+            case 2, 3 -> table.once(() -> change(writer, table, key, readsPut));
             default -> table.meanwhile = () -> {};
         }
         var before = table.rows.get(key);
 
-        var found = style.find(caches.get(random.nextInt(3)), table, key);
+        var found = style.find(reader, table, key);
 
         table.meanwhile = () -> {};
         assertThat(found).as("%s with -Drandom.seed=%d", style, SEED).isIn(before, table.rows.get(key));
     }
 
-    private void change(Cache<Integer, String> cache, PriceTable table, int key) {
+    private void change(Cache<Integer, String> cache, PriceTable table, int key, boolean onlyRemoves) {
         var row = "" + random.nextLong();
         var old = table.rows.put(key, row);
-        List<Runnable> changes = List.of(
+        List<Runnable> removals = List.of(
                 () -> cache.remove(key),
                 () -> cache.remove(key, old),
                 () -> cache.getAndRemove(key),
                 () -> cache.removeAll(Set.of(key)),
+                cache::removeAll,
+                cache::clear);
+        List<Runnable> puts = List.of(
                 () -> cache.put(key, row),
                 () -> cache.putAll(Map.of(key, row)),
                 () -> cache.getAndPut(key, row),
                 () -> cache.replace(key, row),
                 () -> cache.replace(key, old, row),
-                () -> loadAll(cache, Set.of(key), true),
-                cache::removeAll,
-                cache::clear);
+                () -> loadAll(cache, Set.of(key), true));
+        var changes = onlyRemoves || random.nextBoolean() ? removals : puts;
         changes.get(random.nextInt(changes.size())).run();
     }
 }

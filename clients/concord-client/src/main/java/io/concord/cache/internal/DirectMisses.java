@@ -7,11 +7,13 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.WeakHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicIntegerArray;
 import org.jspecify.annotations.Nullable;
 
 /** The last misses of each thread in one cache. If the thread then puts one of these keys, the value may be a load. */
 public final class DirectMisses {
     private static final int MISSES_MAX = 1024;
+    private static final int BUCKETS = 512;
     private static final long RECENT_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     /** The longest load that is recognized. */
@@ -24,14 +26,21 @@ public final class DirectMisses {
 
     private final Map<Thread, OfThread> owners = Collections.synchronizedMap(new WeakHashMap<>());
 
+    /** Counts the misses of all threads that no put has followed, by their hash codes. A count that is too high only costs time. */
+    private final AtomicIntegerArray open = new AtomicIntegerArray(BUCKETS);
+
+    private volatile boolean hasOvertaken;
+    private volatile boolean hasDropped;
+
     /**
      * The misses of one key. A later read does not renew the stamp, because Shiro reads the key again between its load and its put.
      *
      * @param stamp the stamp of the first miss
+     * @param lastStamp the stamp of the last miss; {@link Long#MAX_VALUE} if the thread has seen the state of the key since
      * @param nanos the {@link System#nanoTime} of the last miss
      * @param isLastRead whether the thread's last read of the key was a miss
      */
-    public record Miss(long stamp, long nanos, boolean isLastRead) {
+    public record Miss(long stamp, long lastStamp, long nanos, boolean isLastRead) {
         /** After a minute, the put more likely belongs to another request. */
         public boolean isRecent() {
             return System.nanoTime() - nanos < RECENT_NANOS;
@@ -47,15 +56,17 @@ public final class DirectMisses {
         }
 
         private Miss then(Miss later) {
-            return isKeptAt(later.nanos) ? new Miss(Math.min(stamp, later.stamp), later.nanos, true) : later;
+            return isKeptAt(later.nanos)
+                    ? new Miss(Math.min(stamp, later.stamp), later.lastStamp, later.nanos, later.isLastRead)
+                    : later;
         }
 
-        private Miss inDoubt() {
-            return new Miss(stamp, nanos, false);
+        private Miss seen(boolean isPresent) {
+            return new Miss(stamp, Long.MAX_VALUE, nanos, isLastRead && !isPresent);
         }
     }
 
-    private static final class OfThread {
+    private final class OfThread {
         final Map<Object, Miss> byKey = new LinkedHashMap<>();
 
         /** The oldest recent miss that had no room. It stands in for as many puts as there are such misses. */
@@ -63,46 +74,103 @@ public final class DirectMisses {
 
         long dropped;
 
+        /** The last key that the thread has seen since its last miss, if there are dropped misses. */
+        @Nullable Object lastSeen;
+
+        void add(Object key, Miss miss) {
+            int before = byKey.size();
+            byKey.merge(key, miss, Miss::then);
+            if (byKey.size() > before) {
+                open.incrementAndGet(bucket(key));
+            }
+            lastSeen = null;
+        }
+
+        @Nullable Miss remove(Object key) {
+            var miss = byKey.remove(key);
+            if (miss != null) {
+                open.decrementAndGet(bucket(key));
+            }
+            return miss;
+        }
+
         void makeRoom() {
             while (byKey.size() >= MISSES_MAX) {
                 var oldest = byKey.values().iterator();
                 var miss = oldest.next();
                 oldest.remove();
                 if (firstDropped == null || dropped == 0 || !firstDropped.isRecent()) {
-                    firstDropped = miss.inDoubt();
+                    firstDropped = new Miss(miss.stamp, miss.stamp, miss.nanos, false);
                     dropped = 0;
+                    hasDropped = true;
                 }
                 dropped++;
             }
         }
 
         @Nullable Miss take(Object key) {
-            var miss = byKey.remove(key);
+            var miss = remove(key);
             if (miss == null && dropped > 0) {
                 dropped--;
-                miss = firstDropped;
+                miss = firstDropped != null && key.equals(lastSeen) ? firstDropped.seen(true) : firstDropped;
             }
             return miss != null && miss.isKeptAt(System.nanoTime()) ? miss : null;
         }
     }
 
     public void missed(Object key, long stamp) {
-        withRoom().merge(key, new Miss(stamp, System.nanoTime(), true), Miss::then);
+        withRoom().add(key, new Miss(stamp, stamp, System.nanoTime(), true));
+    }
+
+    /** Notes a miss after which a put can also be a change, even with {@code put-after-miss=load}. */
+    public void missedInDoubt(Object key, long stamp) {
+        withRoom().add(key, new Miss(stamp, stamp, System.nanoTime(), false));
     }
 
     /** Remembers all keys of one read. They may exceed the limit until the next miss. */
     public void missedAll(Collection<?> keys, long stamp) {
         var misses = withRoom();
-        var miss = new Miss(stamp, System.nanoTime(), true);
-        keys.forEach(key -> misses.merge(key, miss, Miss::then));
+        var miss = new Miss(stamp, stamp, System.nanoTime(), true);
+        keys.forEach(key -> misses.add(key, miss));
     }
 
-    /** Notes a hit. Only {@link Miss#precedesLoad} needs it. */
+    /** Notes a hit. {@link Miss#precedesLoad} needs all hits, and {@link Miss#lastStamp} those that {@link #mayBeOvertaken}. */
     public void hit(Object key) {
+        seen(key, true);
+    }
+
+    /** Notes a read that begins no load. */
+    public void seen(Object key, boolean isPresent) {
         var misses = current();
-        if (misses != null && !misses.byKey.isEmpty()) {
-            misses.byKey.computeIfPresent(key, (same, miss) -> miss.inDoubt());
+        if (misses == null) {
+            return;
         }
+        if (!misses.byKey.isEmpty()) {
+            misses.byKey.computeIfPresent(key, (same, miss) -> miss.seen(isPresent));
+        }
+        if (misses.dropped > 0) {
+            misses.lastSeen = key;
+        }
+    }
+
+    /** Notes that a value is about to be stored, so it overtakes the remaining misses of its key. */
+    public void overtake(Object key) {
+        if (!hasOvertaken && mayBeOpen(key)) {
+            hasOvertaken = true;
+        }
+    }
+
+    /** Returns false if no thread has a miss of the key that a put has overtaken. It is cheaper than {@link #hit}. */
+    public boolean mayBeOvertaken(Object key) {
+        return hasOvertaken && mayBeOpen(key);
+    }
+
+    private boolean mayBeOpen(Object key) {
+        return hasDropped || open.get(bucket(key)) != 0;
+    }
+
+    private static int bucket(Object key) {
+        return key.hashCode() & (BUCKETS - 1);
     }
 
     /** Returns the miss that this thread's put follows, and forgets it. */
@@ -120,7 +188,7 @@ public final class DirectMisses {
     public void forget(Object key) {
         var misses = current();
         if (misses != null) {
-            misses.byKey.remove(key);
+            misses.remove(key);
         }
     }
 
@@ -128,6 +196,7 @@ public final class DirectMisses {
     public void forget() {
         var misses = current();
         if (misses != null) {
+            misses.byKey.keySet().forEach(key -> open.decrementAndGet(bucket(key)));
             misses.byKey.clear();
             misses.dropped = 0;
         }
@@ -138,7 +207,7 @@ public final class DirectMisses {
         return reference == null ? null : reference.get();
     }
 
-    private Map<Object, Miss> withRoom() {
+    private OfThread withRoom() {
         var misses = current();
         if (misses == null) {
             misses = new OfThread();
@@ -146,6 +215,6 @@ public final class DirectMisses {
             ofThread.set(new WeakReference<>(misses));
         }
         misses.makeRoom();
-        return misses.byKey;
+        return misses;
     }
 }

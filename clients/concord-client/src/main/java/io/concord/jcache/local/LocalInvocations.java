@@ -110,9 +110,7 @@ public final class LocalInvocations<K, V> {
             cache.warnings.foundNothing(key);
             // A load may follow, and its stamp must be later than this eviction.
             cache.policy.await(cache.results.evict(key));
-            cache.misses.missed(key, cache.results.stamp());
-            // The next put can also be a change, so it must evict.
-            cache.misses.hit(key);
+            cache.misses.missedInDoubt(key, cache.results.stamp());
             return Stages.DONE;
         }
 

@@ -41,6 +41,7 @@ public final class LocalParts<K, V> {
     final MapAccess contents;
     final LocalExpiry expiry;
     final StateWarnings warnings;
+    final SpringCheck spring;
     final boolean readsThrough;
     final boolean putAfterMissIsLoad;
     final DirectMisses misses = new DirectMisses();
@@ -67,6 +68,7 @@ public final class LocalParts<K, V> {
                 new MapAccess(Objects.requireNonNull(EngineParts.of(results).local()));
         this.expiry = new LocalExpiry(wiring.expiry(), contents, isStandard);
         this.warnings = new StateWarnings(settings.name(), contents);
+        this.spring = new SpringCheck(contents);
         this.readsThrough = wiring.readsThrough();
         // If the loader loads the values, each put is a change.
         this.putAfterMissIsLoad = setup.putAfterMissIsLoad() && !readsThrough;
@@ -120,9 +122,7 @@ public final class LocalParts<K, V> {
     /** Counts the result of {@link #peek} as a read by the application. */
     void countRead(K key, boolean found) {
         wiring.statistics().get(found, System.nanoTime());
-        if (found) {
-            misses.hit(key);
-        }
+        misses.seen(key, found);
     }
 
     /** Lets this instance catch up before an operation that reads no value. */

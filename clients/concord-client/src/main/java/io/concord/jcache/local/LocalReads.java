@@ -41,7 +41,7 @@ public final class LocalReads<K, V> {
         statistics.localHit();
         cache.expiry.accessed(key, value);
         cache.warnings.hit(key);
-        if (cache.putAfterMissIsLoad) {
+        if (cache.putAfterMissIsLoad || cache.misses.mayBeOvertaken(key)) {
             cache.misses.hit(key);
         }
         return cache.typed(value);
@@ -119,6 +119,7 @@ public final class LocalReads<K, V> {
     public boolean containsKey(K key) {
         boolean isPresent = cache.peek(key) != null;
         if (isPresent) {
+            cache.warnings.contained(key);
             cache.misses.hit(key);
         } else {
             cache.misses.missed(key, cache.results.stamp());

@@ -1,7 +1,9 @@
 package io.concord.jcache.local;
 
+import io.concord.cache.internal.DirectMisses;
 import io.concord.cache.store.Stages;
 import io.concord.jcache.api.ConcordCacheException;
+import io.concord.jcache.api.UnsupportedKeyException;
 import io.concord.jcache.operation.WriteThrough;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -214,16 +216,35 @@ public record LocalWrites<K, V>(LocalParts<K, V> cache) {
     private CompletionStage<?> startPut(K key, V value, long stampOfWriter) {
         var miss = cache.misses.take(key);
         cache.warnings.stored(value);
+        cache.spring.putCalled();
         if (miss == null && cache.contents.peek(key) != null) {
             cache.warnings.replaced(key);
         }
         var stored = miss == null || stampOfWriter != UNCHECKED
                 ? store(key, value, stampOfWriter, false)
-                : store(key, value, miss.stamp(), cache.putAfterMissIsLoad && miss.precedesLoad());
+                : store(key, value, stampOf(key, miss), cache.putAfterMissIsLoad && miss.precedesLoad());
         if (Boolean.TRUE.equals(stored.answer())) {
             cache.wiring.statistics().localPut();
         }
         return stored.write();
+    }
+
+    /**
+     * A pooled thread keeps the misses of earlier requests. So a later read of the key lets its put overwrite the puts of this instance.
+     * After a removal the first miss still counts, because Shiro reads the key again between its load and its put.
+     */
+    private long stampOf(K key, DirectMisses.Miss miss) {
+        // The stamp comes first, so that the engine sees each removal that the test does not.
+        long renewed = Math.min(miss.lastStamp(), cache.results.stamp());
+        try {
+            return renewed <= miss.stamp()
+                            || !cache.results.isLocal()
+                            || cache.contents.isRemovedSince(key, miss.stamp())
+                    ? miss.stamp()
+                    : renewed;
+        } catch (UnsupportedKeyException reportedByPut) {
+            return miss.stamp();
+        }
     }
 
     /** The answer is false for a new entry that expires at once. */
@@ -233,6 +254,7 @@ public record LocalWrites<K, V>(LocalParts<K, V> cache) {
         if (setExpiry == null) {
             return new Started<>(isUpdate, isLoad ? Stages.DONE : evict(key));
         }
+        cache.misses.overtake(key);
         var write = (isLoad ? cache.results.fill(key, value, stamp) : change(key, value, stamp)).toCompletableFuture();
         boolean isDone = write.isDone();
         setExpiry.run();
@@ -249,6 +271,7 @@ public record LocalWrites<K, V>(LocalParts<K, V> cache) {
     }
 
     CompletionStage<?> delete(K key) {
+        cache.warnings.removed(key);
         cache.wiring.writer().delete(key);
         return startRemoval(key);
     }

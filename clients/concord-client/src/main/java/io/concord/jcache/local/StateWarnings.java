@@ -26,6 +26,9 @@ final class StateWarnings {
     /** The hash code of each thread's last hit. Null until a put replaces a value, so that most caches pay nothing. */
     private volatile @Nullable ThreadLocal<long[]> lastHit;
 
+    /** Null until {@code containsKey} finds a value. */
+    private volatile @Nullable LastQuestions questions;
+
     private long sinceNanos = System.nanoTime();
 
     StateWarnings(String cache, MapAccess contents) {
@@ -35,13 +38,42 @@ final class StateWarnings {
     }
 
     void hit(Object key) {
+        forgetQuestion();
         var hits = lastHit;
         if (hits != null) {
             hits.get()[0] = key.hashCode();
         }
     }
 
+    /** Notes that {@code containsKey} has found a value. */
+    void contained(Object key) {
+        var asked = questions;
+        if (asked == null) {
+            asked = new LastQuestions();
+            questions = asked;
+        }
+        asked.note(key);
+    }
+
+    void removed(Object key) {
+        var asked = questions;
+        if (asked != null && asked.isLast(key)) {
+            contents.warnOnce(
+                    "has local values, but the application calls remove right after containsKey",
+                    "containsKey sees only this instance, so a skipped remove leaves stale values in the other instances;"
+                            + " call remove without that test. " + remedy);
+        }
+    }
+
+    private void forgetQuestion() {
+        var asked = questions;
+        if (asked != null) {
+            asked.forget();
+        }
+    }
+
     void stored(Object value) {
+        forgetQuestion();
         if (value instanceof AtomicInteger || value instanceof AtomicLong || value instanceof LongAdder) {
             warnOfCounter();
         }
