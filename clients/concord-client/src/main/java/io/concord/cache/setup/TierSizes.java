@@ -45,6 +45,19 @@ public record TierSizes(long heapEntries, long heapBytes, long offHeapBytes) {
 
     /** Returns 0 for no limit. */
     long localBytes() {
-        return Math.max(heapBytes, Math.min(offHeapBytes, Runtime.getRuntime().maxMemory() / HEAP_SHARE_DIVISOR));
+        return Math.max(heapBytes, Math.min(offHeapBytes, budgetBytes()));
+    }
+
+    /** Returns the heap that the off-heap and disk tiers of all local caches may take together. */
+    public static long budgetBytes() {
+        return Runtime.getRuntime().maxMemory() / HEAP_SHARE_DIVISOR;
+    }
+
+    /** Returns the bytes of a local cache that its heap tier would not hold. Each entry counts with the average size. */
+    public long bytesBeyondHeap(long entries, long bytes) {
+        if (entries <= heapEntries) {
+            return 0;
+        }
+        return Math.max(0, bytes - Math.max(heapBytes, bytes / entries * heapEntries));
     }
 }

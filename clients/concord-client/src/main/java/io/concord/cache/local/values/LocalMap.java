@@ -1,6 +1,7 @@
 package io.concord.cache.local.values;
 
 import io.concord.cache.near.EvictionOrder;
+import io.concord.cache.setup.TierSizes;
 import io.concord.core.model.Key;
 import io.concord.core.operation.Invalidated.Slot;
 import io.concord.jcache.api.DropReason;
@@ -44,6 +45,9 @@ public final class LocalMap {
     private long size;
     private long newestStamp = Long.MIN_VALUE;
     private long maxAgeNanos = NEVER_NANOS;
+
+    /** Null unless the cache replaces an off-heap or disk tier. */
+    private volatile TierBudget.@Nullable Share share;
 
     /** The fields that most hits read. The JVM puts those of a superclass first, so they share one line of the processor's cache. */
     private abstract static class HitFields extends EvictionOrder.Item {
@@ -208,6 +212,31 @@ public final class LocalMap {
         weightMax = max;
     }
 
+    /** Counts the values beyond the heap tier against the budget of all caches. Call it before the first put. */
+    public void limitTiers(TierSizes tiers) {
+        limitTiers(tiers, TierBudget.OF_HEAP);
+    }
+
+    void limitTiers(TierSizes tiers, TierBudget budget) {
+        if (tiers.offHeapBytes() > 0) {
+            share = budget.new Share(tiers, this::dropForBudget);
+        }
+    }
+
+    private synchronized void dropForBudget() {
+        if (share != null && share.isUsed()) {
+            drop(order.victim(), DropReason.SIZE);
+        }
+    }
+
+    private void resize(long entries, long addedWeight) {
+        size += entries;
+        weight += addedWeight;
+        if (share != null) {
+            share.update(size, weight);
+        }
+    }
+
     /** Returns the entry, and counts that as a use. Returns null if it is absent or has expired. */
     @Nullable Entry get(Object key, long nowNanos) {
         var entry = peek(key, nowNanos);
@@ -245,7 +274,15 @@ public final class LocalMap {
      *
      * @param allowed receives the unexpired entry of the key, if any. No invalidation runs between this test and the put
      */
-    synchronized boolean put(Entry entry, long nowNanos, Predicate<@Nullable Entry> allowed) {
+    boolean put(Entry entry, long nowNanos, Predicate<@Nullable Entry> allowed) {
+        if (share != null) {
+            // Afterwards, the new entry could be the victim. So the newest entries may exceed the budget.
+            share.makeRoom();
+        }
+        return store(entry, nowNanos, allowed);
+    }
+
+    private synchronized boolean store(Entry entry, long nowNanos, Predicate<@Nullable Entry> allowed) {
         removeExpired(nowNanos, EXPIRIES_PER_PUT_MAX);
         var old = byKey.get(entry.key);
         if (entriesMax <= 0
@@ -310,8 +347,7 @@ public final class LocalMap {
         byFingerprint.clear();
         byExpiry.clear();
         order.clear();
-        size = 0;
-        weight = 0;
+        resize(-size, -weight);
         newestStamp = Long.MIN_VALUE;
     }
 
@@ -402,8 +438,7 @@ public final class LocalMap {
 
     private void link(Entry entry, long nowNanos) {
         entry.number = ++puts;
-        size++;
-        weight += entry.weight;
+        resize(1, entry.weight);
         newestStamp = Math.max(newestStamp, entry.stamp);
         order.add(entry);
         for (int fingerprint : entry.fingerprints) {
@@ -425,8 +460,7 @@ public final class LocalMap {
     }
 
     private void unlink(Entry entry) {
-        size--;
-        weight -= entry.weight;
+        resize(-1, -entry.weight);
         order.remove(entry);
         for (int fingerprint : entry.fingerprints) {
             var all = byFingerprint.getOrDefault(fingerprint, Set.of());

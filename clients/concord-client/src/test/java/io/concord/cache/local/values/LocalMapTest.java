@@ -3,6 +3,7 @@ package io.concord.cache.local.values;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.concord.cache.local.values.LocalMap.Entry;
+import io.concord.cache.setup.TierSizes;
 import io.concord.core.model.Key;
 import io.concord.jcache.api.DropReason;
 import java.util.ArrayList;
@@ -37,6 +38,21 @@ class LocalMapTest {
         assertThat(has(4_999)).isTrue();
         assertThat(IntStream.range(0, 5_000).filter(this::has)).hasSize(100);
         assertThat(map.drops(DropReason.SIZE)).isEqualTo(4_900);
+    }
+
+    @Test
+    void a_full_budget_leaves_each_cache_its_heap_tier() {
+        var budget = new TierBudget(0);
+        var other = new LocalMap(100);
+        map.limitTiers(new TierSizes(20, 0, 1_000), budget);
+        other.limitTiers(new TierSizes(0, 50, 1_000), budget);
+
+        for (var filled : List.of(map, other)) {
+            IntStream.range(0, 80).forEach(key -> filled.put(entry(key, 1, key).weighing(10), now, old -> true));
+        }
+
+        assertThat(map.size()).isEqualTo(20);
+        assertThat(other.size()).as("the heap tier and the newest entry").isEqualTo(6);
     }
 
     @Test
