@@ -60,6 +60,7 @@ public final class Subscription implements AutoCloseable {
         this.opening = opening;
         this.cache = all.open(namespace, Math.min(setup.get(CacheSetting.MAX_ENTRIES), Integer.MAX_VALUE));
         cache.limitWeight(setup.localWeightMax());
+        cache.values.limitTiers(setup.tiers());
     }
 
     public LeasedValues cache() {

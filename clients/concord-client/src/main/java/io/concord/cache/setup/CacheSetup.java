@@ -110,6 +110,10 @@ public final class CacheSetup {
         return get(MAX_SIZE) > 0 ? get(MAX_SIZE) : Long.MAX_VALUE;
     }
 
+    public TierSizes tiers() {
+        return sources.tiers();
+    }
+
     /** Returns whether local keys and values must not leave this instance. */
     public boolean isPrivate() {
         return get(CONTENTS).equals("private");
