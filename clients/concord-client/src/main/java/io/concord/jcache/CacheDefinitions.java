@@ -1,5 +1,6 @@
 package io.concord.jcache;
 
+import io.concord.cache.setup.SetupResolver;
 import io.concord.cache.setup.TierSizes;
 import io.concord.jcache.api.CachePatterns;
 import io.concord.jcache.foreign.EhcacheFile;
@@ -10,6 +11,7 @@ import io.concord.settings.SettingValue;
 import java.lang.System.Logger.Level;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
@@ -29,6 +31,9 @@ final class CacheDefinitions {
 
     /** The caches of the file that this manager has not destroyed. */
     private final Map<String, EhcacheFile.Declared> ofFile;
+
+    /** The caches whose cached methods have local values. */
+    private final Set<String> ofLocalMethods = ConcurrentHashMap.newKeySet();
 
     private final AtomicBoolean warnedOfSharing = new AtomicBoolean();
 
@@ -51,6 +56,15 @@ final class CacheDefinitions {
                 environment.cacheNames().stream().filter(name -> !CachePatterns.isPattern(name)));
     }
 
+    /** See {@link io.concord.cache.internal.MethodCaches#declare}. */
+    boolean declareForMethods(String name) {
+        boolean isLocal = new SetupResolver(environment.sources(name), environment.near()).isLocal();
+        if (isLocal) {
+            ofLocalMethods.add(name);
+        }
+        return isLocal;
+    }
+
     /** Forgets a cache of the file, as Ehcache does. The names of the settings stay. */
     void destroy(String name) {
         ofFile.remove(name);
@@ -71,7 +85,7 @@ final class CacheDefinitions {
         return declared == null
                 ? define(
                         name,
-                        typed(keyType, valueType),
+                        typed(keyType, valueType).setStoreByValue(!ofLocalMethods.contains(name)),
                         environment.file().templateOf(name),
                         keyType != Object.class || valueType != Object.class)
                 : define(name, typed(declared.keyType(), declared.valueType()), declared.settings(), true);

@@ -5,6 +5,7 @@ import io.concord.cache.setup.CacheSources;
 import io.concord.cache.EvictionRetries;
 import io.concord.cache.internal.Availability;
 import io.concord.cache.internal.FrameworkSettings;
+import io.concord.cache.internal.MethodCaches;
 import io.concord.cache.internal.OutageSource;
 import io.concord.cache.local.LocalConnection;
 import io.concord.cache.near.Borrower;
@@ -473,7 +474,9 @@ final class ConcordCacheManager implements FrameworkSettings.OfManager, ConcordC
 
     @Override
     public <T> T unwrap(Class<T> type) {
-        
+        if (type == MethodCaches.class) {
+            return type.cast((MethodCaches) definitions::declareForMethods);
+        }
         if (type.isInstance(this)) {
             return type.cast(this);
         }

@@ -5,10 +5,13 @@ import javax.cache.annotation.CacheValue;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.concord.jcache.api.ConcordCache;
 import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import javax.cache.Cache;
 import javax.cache.annotation.CacheKey;
 import javax.cache.annotation.CacheRemove;
 import javax.cache.annotation.CacheResult;
@@ -124,6 +127,82 @@ class LocalValuesTest {
             rules.evict(7);
 
             assertThat(List.of(rules.get(7, "first"), rules.get(7, "second"))).containsExactly("first", "second");
+        }
+    }
+
+    @Dependent
+    static class Injected {
+        final Cache<Object, Object> rules;
+        final Cache<Object, Object> codes;
+
+        @Inject
+        Injected(@NamedCache("rules") Cache<Object, Object> rules, @NamedCache("codes") Cache<Object, Object> codes) {
+            this.rules = rules;
+            this.codes = codes;
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"rules", "others"})
+    void an_injected_cache_has_the_local_values_of_its_methods_and_any_other_stays_shared(String declared) {
+        var local = Map.of(
+                "concord.client.preset",
+                "local",
+                "concord.client.cache-names",
+                declared,
+                "concord.client.cache-prefix",
+                declared,
+                "concord.client.timeout-millis",
+                "60000");
+        try (var one = Applications.start(local, Rules.class, Injected.class);
+                var two = Applications.start(local, Rules.class, Injected.class)) {
+            var here = one.select(Injected.class).get();
+            var there = two.select(Injected.class).get();
+            var rules = one.select(Rules.class).get();
+            here.codes.put("alice", "1234");
+            assertThat(there.codes.get("alice")).isEqualTo("1234");
+
+            var row = rules.get(7, new Object());
+            assertThat(here.rules.get(7)).isSameAs(row);
+            here.rules.put(7, "put");
+            assertThat(rules.get(7, "new")).isEqualTo("put");
+            there.rules.remove(7);
+            assertThat(rules.get(7, "new")).isEqualTo("new");
+        }
+    }
+
+    @Dependent
+    static class Asynchronous {
+        final ConcordCache<Object, Object> rules;
+
+        @Inject
+        Asynchronous(@NamedCache("rules") ConcordCache<Object, Object> rules) {
+            this.rules = rules;
+        }
+    }
+
+    @Test
+    void an_injected_concord_cache_keeps_its_own_operations() {
+        var local = Map.of(
+                "concord.client.values",
+                "local",
+                "concord.client.cache-prefix",
+                "async-",
+                "concord.client.timeout-millis",
+                "60000");
+        try (var application = Applications.start(local, Rules.class, Asynchronous.class)) {
+            var rules = application.select(Rules.class).get();
+            rules.get(7, "old");
+
+            application
+                    .select(Asynchronous.class)
+                    .get()
+                    .rules
+                    .removeAsync(7)
+                    .toCompletableFuture()
+                    .join();
+
+            assertThat(rules.get(7, "new")).isEqualTo("new");
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.concord.cdi.internal;
 
+import io.concord.cache.internal.MethodCaches;
 import io.concord.cache.internal.OutageSource;
 import io.concord.cdi.NamedCache;
 import io.concord.jcache.api.ConcordCache;
@@ -48,10 +49,20 @@ public class Caches {
     /** Announces that the application uses a cache, possibly not for the first time. */
     record Used(ConcordCache<?, ?> cache, @Nullable MethodCache ofMethods) {}
 
+    /** Only a cache that is stored by reference shows the local values of annotations to direct calls. */
+    private boolean declareByReference(String name) {
+        try {
+            return manager.unwrap(MethodCaches.class).declare(name);
+        } catch (IllegalArgumentException ofOtherProvider) {
+            return false;
+        }
+    }
+
     /** Opens the manager, so that invalid settings stop the deployment. */
     void start(
             @Observes @Priority(Interceptor.Priority.LIBRARY_BEFORE) @Initialized(ApplicationScoped.class) Object application) {
         manager.getURI();
+        extension.cachesByReference().forEach(this::declareByReference);
         extension.atEnd(() ->
                 ofMethods.values().stream().map(MethodCache::flush).toList().forEach(CompletableFuture::join));
     }
@@ -80,7 +91,8 @@ public class Caches {
             return cache;
         }
         created.add(name);
-        return manager.createCache(name, new MutableConfiguration<>());
+        boolean byReference = extension.cachesByReference().anyMatch(name::equals) && declareByReference(name);
+        return manager.createCache(name, new MutableConfiguration<>().setStoreByValue(!byReference));
     }
 
     MethodCache forMethods(Cache<?, ?> cache) {

@@ -2,6 +2,7 @@ package io.concord.cdi.internal;
 
 import io.concord.cdi.NamedCache;
 import io.concord.client.Concord;
+import io.concord.jcache.api.ConcordCache;
 import io.concord.jcache.api.ConcordCaches;
 import io.concord.jcache.api.DataAge;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -48,6 +49,9 @@ public class ConcordExtension implements Extension {
     private final Set<Type> ofApplication = ConcurrentHashMap.newKeySet();
     private final AllowedClasses allowed = new AllowedClasses();
     private final Connections connections = new Connections();
+
+    /** The caches that are injected as a {@link ConcordCache}, whose own operations need entries in the cluster. */
+    private final Set<String> withSharedEntries = ConcurrentHashMap.newKeySet();
 
     private record Site(Class<?> bean, Method method) {}
 
@@ -118,6 +122,26 @@ public class ConcordExtension implements Extension {
                             .map(arguments::resolve)
                             .toList());
         }
+    }
+
+    void noteInjected(@Observes ProcessInjectionPoint<?, ?> found) {
+        var point = found.getInjectionPoint();
+        if (point.getType().getTypeName().contains(ConcordCache.class.getName())) {
+            for (var qualifier : point.getQualifiers()) {
+                if (qualifier instanceof NamedCache named) {
+                    withSharedEntries.add(named.value());
+                }
+            }
+        }
+    }
+
+    /** Returns the caches that are stored by reference if their values are local. Any other cache may hold state. */
+    Stream<String> cachesByReference() {
+        return operations.values().stream()
+                .flatMap(List::stream)
+                .flatMap(Operation::filledCaches)
+                .distinct()
+                .filter(name -> !withSharedEntries.contains(name));
     }
 
     void noteBean(@Observes ProcessBean<?> found) {

@@ -118,6 +118,17 @@ final class Operation implements CacheMethodDetails<Annotation> {
                         .collect(Collectors.joining(",", "(", ")"));
     }
 
+    /** Returns the names of the caches that get values from this annotation. Those of a resolver are unknown. */
+    Stream<String> filledCaches() {
+        if (attributes.resolvers() != CacheResolverFactory.class) {
+            return Stream.empty();
+        }
+        if (annotation instanceof CacheResult result) {
+            return Stream.of(cacheName, result.exceptionCacheName()).filter(name -> !name.isEmpty());
+        }
+        return annotation instanceof CachePut ? Stream.of(cacheName) : Stream.empty();
+    }
+
     boolean returnsStage() {
         var type = returnType instanceof ParameterizedType generic ? generic.getRawType() : returnType;
         return type.equals(CompletionStage.class) || type.equals(CompletableFuture.class);
