@@ -19,6 +19,7 @@ import io.concord.transport.ClientBuild;
 import io.concord.transport.HttpStoreConnection;
 import io.concord.transport.StoreConnection;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -62,7 +63,11 @@ record ManagerEnvironment(
         try {
             return opened(key, properties);
         } catch (IllegalSettingsException e) {
-            var invalid = new InvalidSettingsException(e.problems());
+            var problems = new ArrayList<>(e.problems());
+            if (ForeignUri.isForeign(key.uri())) {
+                problems.addAll(0, new ForeignUri(key.uri(), key.classLoader()).mistakes());
+            }
+            var invalid = new InvalidSettingsException(problems);
             invalid.initCause(e.getCause());
             throw invalid;
         }

@@ -10,8 +10,8 @@ public final class InvalidSettingsException extends CacheException {
     private final transient List<String> problems;
 
     public InvalidSettingsException(List<String> problems) {
-        super("no connection to Concord: " + problems.size() + (problems.size() == 1 ? " problem" : " problems")
-                + " in the settings\n  - " + String.join("\n  - ", problems));
+        super((problems.size() == 1 ? "" : problems.size() + " problems in the settings of Concord\n  - ")
+                + String.join("\n  - ", problems));
         this.problems = List.copyOf(problems);
     }
 

@@ -45,11 +45,29 @@ public record ForeignUri(URI uri, ClassLoader loader) {
             Predicate<String> hasTimeToLive = cache -> CacheSources.of(cache, settings.caches())
                     .chosen(CacheSetting.TIME_TO_LIVE)
                     .isPresent();
-            return ehcacheRoot(XmlText.decode(bytes()))
-                    .map(root -> new EhcacheReader(toString(), loader, hasTimeToLive).read(root))
+            return parse(hasTimeToLive)
                     .orElseGet(() -> ignore("the file does not have the format of Ehcache 3", settings.opening()));
         } catch (IOException e) {
             return ignore(String.valueOf(e.getMessage()), settings.opening());
+        }
+    }
+
+    /** Returns the mistakes of an Ehcache file that no setting could excuse. */
+    public List<String> mistakes() {
+        try {
+            parse(cache -> true);
+            return List.of();
+        } catch (IOException mayBeIgnored) {
+            return List.of();
+        } catch (InvalidSettingsException e) {
+            return e.problems();
+        }
+    }
+
+    private Optional<EhcacheFile> parse(Predicate<String> hasTimeToLive) throws IOException {
+        try {
+            return ehcacheRoot(XmlText.decode(bytes()))
+                    .map(root -> new EhcacheReader(toString(), loader, hasTimeToLive).read(root));
         } catch (IllegalArgumentException e) {
             throw new InvalidSettingsException(List.of(this + ", " + e.getMessage()));
         }

@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.concord.jcache.api.InvalidSettingsException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import javax.cache.Cache;
 import javax.cache.configuration.MutableConfiguration;
 import javax.cache.expiry.CreatedExpiryPolicy;
@@ -192,5 +196,43 @@ class EhcacheFileTest extends OpeningFixture {
         assertThatThrownBy(() -> prices(contents, "ignore-foreign-uri=true"))
                 .isInstanceOf(InvalidSettingsException.class)
                 .hasMessageContainingAll(".cfg, line 2", message);
+    }
+
+    @Test
+    void a_mistake_in_the_file_comes_first() {
+        var file = file("<cache alias='prices'><haep>10</haep></cache>");
+
+        assertThatThrownBy(() -> manager(file)).hasMessageMatching("file:\\S+, line 2: <haep> .*");
+        assertThatThrownBy(() -> manager(file, "timeout-millis=soon"))
+                .message()
+                .containsSubsequence("2 problems", "haep", "timeout-millis");
+    }
+
+    @Test
+    void the_disk_tiers_of_all_files_share_a_tenth_of_the_heap() {
+        // Each entry counts the whole array, so the test needs little memory. A load needs no digest of it.
+        var value = new byte[(int) (Runtime.getRuntime().maxMemory() / 500)];
+        var keys = IntStream.range(0, 40).boxed().collect(Collectors.toSet());
+        Consumer<Cache<Object, Object>> load =
+                cache -> keys.stream().filter(key -> cache.get(key) == null).forEach(key -> cache.put(key, value));
+        var caches = Stream.of("a", "b", "c")
+                .map(prefix -> prices(
+                        "<resources><heap>2</heap><disk unit='TB'>1</disk></resources>",
+                        "values=local",
+                        "put-after-miss=load",
+                        "cache-prefix=" + prefix))
+                .toList();
+
+        // A change waits for the lease, without which no load is stored.
+        caches.forEach(cache -> cache.remove(0));
+        caches.forEach(load);
+
+        assertThat(caches.stream().map(cache -> cache.getAll(keys).size())).allMatch(size -> size >= 17 && size <= 20);
+
+        caches.get(0).close();
+        caches.get(1).getCacheManager().close();
+        load.accept(caches.get(2));
+
+        assertThat(caches.get(2).getAll(keys).keySet()).hasSize(40);
     }
 }
