@@ -54,6 +54,7 @@ import org.jspecify.annotations.Nullable;
  * those of the shared cache, which the cluster reports to all instances.
  */
 public final class LocalBackend implements Backend, NoticeSource {
+    public final StateWatch stateWatch = new StateWatch(this);
     final ClusterBackend cluster;
     final Subscription subscription;
     final LeasedValues cache;
@@ -97,14 +98,18 @@ public final class LocalBackend implements Backend, NoticeSource {
         this.servesStale = servesStale;
         this.staleNanosMax = nanos(setup.get(CacheSetting.STALE_MAX_AGE));
         this.directPuts = new DirectPuts(expiry, cache.changed, this::warnOfMutualEvictions);
+        cache.signs.reportTo(stateWatch::warn);
     }
 
     private void warnOfMutualEvictions(String reason) {
+        if (cache.hasWarned(StateWatch.FACT)) {
+            return;
+        }
         cluster.activity().problem("the instances evict each other with get and put; see the application's log");
         cache.warnOnce(
                 "loads a key again and again with get and put, and each put evicts it in the other instances",
-                reason
-                        + ". Load with @Cacheable or get(key, loader), or set put-after-miss=load or values=shared for this cache");
+                reason + ". Load with @Cacheable or get(key, loader), or set put-after-miss=load for this cache. "
+                        + stateWatch.remedy());
     }
 
     /** Returns false while the cluster is too old, so that the values are shared. */

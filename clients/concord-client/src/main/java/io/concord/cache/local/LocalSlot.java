@@ -135,6 +135,7 @@ public record LocalSlot(
         }
         var weighed = weighed(value, tags);
         if (!replacing) {
+            entries.stateWatch.loaded(named.name(), weighed, stamp);
             return CompletableFuture.completedFuture(new FillResult(keepLoaded(weighed, stamp), null));
         }
         var own = new PutValue(digested(weighed));
@@ -187,6 +188,7 @@ public record LocalSlot(
     @Override
     public Held hold(Object value, Set<String> tags) {
         var weighed = weighed(value, tags);
+        entries.stateWatch.offered(named.name(), weighed);
         var own = new VersionStamps();
         return new Held() {
             /** Gets its digest after the commit, because a flush can still change an entity. */
@@ -271,6 +273,7 @@ public record LocalSlot(
 
     /** See {@link Held#evict}. */
     private CompletionStage<Long> evict(WeighedValue value, long since, VersionStamps own, LongConsumer onApplied) {
+        entries.stateWatch.sent(named.name(), value);
         var check = new OwnChange.Check(entries.fingerprints(named, value.tags()), since, false, value.digest());
         return entries.evict(
                 scope(), check, onApplied, stamp -> stamp, () -> evictThroughLog(value.tags(), since, own));
@@ -318,7 +321,7 @@ public record LocalSlot(
     FillResult create(Object value, Set<String> tags) {
         entries.cache.warnOnce(
                 "has local values, so putIfAbsent is atomic only within each instance",
-                "use values=shared if instances must agree");
+                "two instances can both succeed. " + entries.stateWatch.remedy());
         boolean stored =
                 entries.find(named.key()) == null && entries.keep(named, weighed(value, tags), entries.stamp(), false);
         return new FillResult(stored, stored ? null : entries.find(named.key()));

@@ -15,9 +15,12 @@ import io.concord.jcache.api.DerivedValue;
 record WeighedValue(Object value, Tags tags, long weight, long digest) {
     /** Computes the digest of the value as it is now, with its key and its tags. */
     long digestFor(Key name) {
+        return digestFor(name, ValueDigest.ofAll(DerivedValue.plain(value)));
+    }
+
+    long digestFor(Key name, ValueDigest whole) {
         var salt = new StringBuilder(name.text());
         tags.forEach(tag -> salt.append(' ').append(tag.fingerprint()));
-        var whole = ValueDigest.ofAll(DerivedValue.plain(value));
         return whole.obstacle().isPresent() ? Slot.NO_DIGEST : whole.with(salt.toString());
     }
 

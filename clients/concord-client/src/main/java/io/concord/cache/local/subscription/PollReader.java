@@ -186,6 +186,7 @@ public final class PollReader {
         var noticed = after(polled.noticed(), seen.numberIn(at.term()), number -> tickOf(cache, number, now));
         cache.invalidate(logged, widened.all() > polled.logged().all() ? DropReason.PRECAUTION : reasonOfAll(widened));
         cache.invalidate(noticed, reasonOfAll(polled.noticed()));
+        cache.signs.noticed(noticed.slots(), connection.nanoTime());
         describe(cache, polled, at, now);
         return !logged.isEmpty() || !noticed.isEmpty();
     }

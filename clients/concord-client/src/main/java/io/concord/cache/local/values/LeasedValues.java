@@ -41,6 +41,7 @@ public final class LeasedValues implements NearCacheStatistics {
     public final LongAdder hits = new LongAdder();
     public final LongAdder staleHits = new LongAdder();
     public final ChangedKeys changed = new ChangedKeys();
+    public final StateSigns signs = new StateSigns(changed);
     public final CacheCursor cursor = new CacheCursor();
 
     /** Null while the cache is not subscribed. */
@@ -281,6 +282,10 @@ public final class LeasedValues implements NearCacheStatistics {
         }
     }
 
+    public boolean hasWarned(String fact) {
+        return logged.contains(fact);
+    }
+
     public void limitWeight(long max) {
         values.limitWeight(max);
     }
@@ -296,6 +301,7 @@ public final class LeasedValues implements NearCacheStatistics {
     /** Frees expired values. Returns whether the application has used the cache since the last call. */
     public boolean tick(long nowNanos) {
         values.removeExpired(nowNanos, EXPIRIES_PER_TICK_MAX);
+        signs.tick(nowNanos);
         boolean wasUsed = used;
         used = false;
         usedNanos = wasUsed ? nowNanos : usedNanos;

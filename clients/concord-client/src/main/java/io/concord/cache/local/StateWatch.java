@@ -1,0 +1,167 @@
+package io.concord.cache.local;
+
+import io.concord.cache.local.values.LeasedValues;
+import io.concord.cache.local.values.StateSigns;
+import io.concord.cache.objects.ValueDigest;
+import io.concord.core.model.Key;
+import io.concord.core.model.Tags;
+import io.concord.core.operation.Invalidated.Slot;
+import io.concord.jcache.api.DerivedValue;
+import io.concord.jcache.api.ResultPolicy;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Shows the misses, loads and puts of a cache to its {@link StateSigns}, and logs their warning. A hit never comes here. */
+public record StateWatch(LocalBackend entries) {
+    static final String FACT = "has local values, but is used as shared state";
+
+    private static final String SPRING_NULL = "org.springframework.cache.support.NullValue";
+
+    /** Spring Boot needs brackets around other names. */
+    private static final Pattern PLAIN_NAME = Pattern.compile("[\\w-]+");
+
+    /** Other collections may be lazy, so that a test for emptiness would read the database. */
+    private static final Set<Class<?>> PLAIN_COLLECTIONS = Set.of(
+            ArrayList.class,
+            HashSet.class,
+            LinkedHashSet.class,
+            HashMap.class,
+            LinkedHashMap.class,
+            List.of().getClass(),
+            Set.of().getClass(),
+            Map.of().getClass(),
+            Collections.emptyList().getClass(),
+            Collections.emptySet().getClass(),
+            Collections.emptyMap().getClass());
+
+    private static final List<Object> EMPTY_VALUES = List.of(Optional.empty(), "", 0, 0L, false);
+
+    private StateSigns signs() {
+        return entries.cache.signs;
+    }
+
+    /** Returns the advice that ends each warning about state. */
+    public String remedy() {
+        var name = entries.name();
+        var inBoot = PLAIN_NAME.matcher(name).matches() ? "." + name : "[" + name + "]";
+        return "If the cache holds state, such as counters, locks or one-time codes, set concord.cache.caches" + inBoot
+                + ".preset=shared, or without Spring Boot concord.client.caches." + name + ".preset=shared";
+    }
+
+    void warn(StateSigns.Sign sign) {
+        warn(
+                switch (sign) {
+                    case NEVER_LOADED ->
+                        "this instance misses keys that other instances have put, and loads no value for them";
+                    case OVERWRITTEN ->
+                        "the instances keep overwriting each other's puts, so a counter starts again and again";
+                });
+    }
+
+    /** Logs only the first reason of each cache. */
+    public void warn(String reason) {
+        entries.cluster.activity().problem("local values are used as shared state; see the application's log");
+        entries.cache.warnOnce(FACT, reason + ". " + remedy());
+    }
+
+    /** Notes a miss of a read that has neither a method nor a loader. */
+    public void missed(Object key) {
+        if (signs().isWatching() && entries.isLeased()) {
+            signs().missed(nameOf(key).fingerprint(), entries.clock());
+        }
+    }
+
+    private Key nameOf(Object key) {
+        return entries.keys().name(entries.cluster.stored(key)).name();
+    }
+
+    /** See {@link io.concord.cache.internal.MethodResults#returned}. */
+    public void returned(Object key, @Nullable Object result, long stamp, ResultPolicy policy) {
+        if (signs().hasSource()) {
+            return;
+        }
+        if (result != null && !isEmpty(result)) {
+            signs().foundSource();
+        } else if (signs().isWatching()) {
+            try {
+                returnedNothing(key, result, stamp, policy);
+            } catch (RuntimeException e) {
+                // The application's code for tags need not expect a result that is never stored.
+                LeasedValues.LOG.log(System.Logger.Level.DEBUG, "an empty result was not compared with a put", e);
+            }
+        }
+    }
+
+    private void returnedNothing(Object key, @Nullable Object result, long stamp, ResultPolicy policy) {
+        var name = nameOf(key);
+        if (!followsPut(name, stamp)) {
+            return;
+        }
+        if (result == null) {
+            signs().answered(name.fingerprint(), new StateSigns.Answer(true, Slot.NO_DIGEST, 0));
+        } else {
+            answer(name, new WeighedValue(result, Tags.of(policy.tags(key, result)), 0, Slot.NO_DIGEST));
+        }
+    }
+
+    void loaded(Key name, WeighedValue value, long stamp) {
+        if (!signs().hasSource() && !isEmpty(DerivedValue.plain(value.value()))) {
+            signs().foundSource();
+        }
+        if (signs().isWatching() && followsPut(name, stamp)) {
+            answer(name, value);
+        }
+    }
+
+    /** A load that began before the put can rightly find other data. */
+    private boolean followsPut(Key name, long stamp) {
+        int fingerprint = name.fingerprint();
+        return signs().isMissed(fingerprint)
+                || (signs().isUnread(fingerprint) && !entries.isInvalidatedSince(fingerprint, stamp));
+    }
+
+    /** Notes a value that may answer a direct miss. Its transaction may send it much later. */
+    void offered(Key name, WeighedValue value) {
+        if (signs().isWatching() && signs().isMissed(name.fingerprint())) {
+            answer(name, value);
+        }
+    }
+
+    /** Notes a put that is sent now, with its digest. */
+    void sent(Key name, WeighedValue value) {
+        if (signs().isWatching()) {
+            offered(name, value);
+            signs().put(name.fingerprint(), value.digest());
+        }
+    }
+
+    private void answer(Key name, WeighedValue value) {
+        var plain = DerivedValue.plain(value.value());
+        var whole = ValueDigest.ofAll(plain);
+        // A value that cannot be compared differs from all other values.
+        long content = whole.obstacle().isPresent() ? System.identityHashCode(plain) : whole.with("");
+        signs().answered(
+                        name.fingerprint(),
+                        new StateSigns.Answer(isEmpty(plain), value.digestFor(name, whole), content));
+    }
+
+    /** Returns whether a method without data would return this value. */
+    private static boolean isEmpty(Object value) {
+        if (PLAIN_COLLECTIONS.contains(value.getClass())) {
+            return value instanceof Map<?, ?> map ? map.isEmpty() : ((Collection<?>) value).isEmpty();
+        }
+        return value.getClass().getName().equals(SPRING_NULL)
+                || EMPTY_VALUES.stream().anyMatch(empty -> empty.equals(value));
+    }
+}
