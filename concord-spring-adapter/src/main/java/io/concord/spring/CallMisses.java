@@ -1,9 +1,11 @@
 package io.concord.spring;
 
+import io.concord.cache.internal.MethodResults;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.springframework.cache.support.NullValue;
 
 /** The reads of one call that returned no value, and the load that follows them. They tell which of the call's puts are loads. */
 final class CallMisses {
@@ -44,6 +46,15 @@ final class CallMisses {
             }
         }
         return body.run();
+    }
+
+    /** Shows the result to the caches, because {@code unless} may keep it from them. */
+    void returned(@Nullable Object value) {
+        for (var miss : open) {
+            if (miss.cache().results instanceof MethodResults results) {
+                results.returned(miss.key(), value == null ? NullValue.INSTANCE : value, miss.stamp());
+            }
+        }
     }
 
     /** A load ends with the body, or for an asynchronous method with its first put. */

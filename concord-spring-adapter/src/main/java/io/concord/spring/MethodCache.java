@@ -1,9 +1,9 @@
 package io.concord.spring;
 
-import io.concord.cache.internal.KeptPuts;
 import io.concord.cache.internal.Availability;
 import io.concord.cache.internal.CommitSteps;
 import io.concord.cache.internal.DatabaseSession;
+import io.concord.cache.internal.KeptPuts;
 import io.concord.cache.internal.LocalHits;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CacheTransaction.Outcome;
@@ -43,7 +43,7 @@ final class MethodCache implements Availability.Policy, ObservedWait.Source, Dat
     final CacheSettings settings;
     final CachedResults results;
     final boolean putAfterMissIsLoad;
- final boolean keepsPuts;
+    final boolean keepsPuts;
 
     /** Null unless hits are verified. */
     final @Nullable HitVerifier verifier;
@@ -84,7 +84,7 @@ final class MethodCache implements Availability.Policy, ObservedWait.Source, Dat
         settings.staleMaxAge().ifPresent(entries::staleMaxAgeByDefault);
         this.stored = entries.results(this);
         this.keepsPuts = KeptPuts.in(stored);
- this.verifier = settings.verify() > 0 ? stored.verifier() : null;
+        this.verifier = settings.verify() > 0 ? stored.verifier() : null;
         this.results = follower == null ? stored : followed(follower);
         this.putAfterMissIsLoad = results instanceof LocalHits.Source source && source.putAfterMissIsLoad();
         if (weigher != null
@@ -189,7 +189,7 @@ final class MethodCache implements Availability.Policy, ObservedWait.Source, Dat
     /** Waits for a recent stamp, so that a put does not take an old change for a race. */
     void refreshStamp() {
         if (settings.awaitWrites() && !keepsPuts) {
- results.refreshStamp().toCompletableFuture().join();
+            results.refreshStamp().toCompletableFuture().join();
         }
     }
 

@@ -175,6 +175,9 @@ class MethodCall implements MethodChanges.Call, CallContext, DatabaseSession.Sou
             settleChanges();
             try {
                 body.returned(runBody());
+                if (misses != null) {
+                    misses.returned(body.value());
+                }
             } finally {
                 if (misses != null) {
                     misses.countLoad();

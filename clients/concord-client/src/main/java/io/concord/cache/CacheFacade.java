@@ -1,16 +1,16 @@
 package io.concord.cache;
 
-import io.concord.cache.internal.KeptPuts;
 import io.concord.cache.internal.Availability;
 import io.concord.cache.internal.CommitSteps;
 import io.concord.cache.internal.DatabaseSession;
+import io.concord.cache.internal.KeptPuts;
 import io.concord.cache.internal.LeaseWait;
 import io.concord.cache.internal.LocalHits;
+import io.concord.cache.internal.MethodResults;
 import io.concord.cache.operation.ClusterBackend;
 import io.concord.cache.setup.CacheSetup;
 import io.concord.cache.store.Backend.EntrySlot;
 import io.concord.cache.store.Backend.FillResult;
-import io.concord.cache.store.Backend.ReadResult;
 import io.concord.cache.store.Caller;
 import io.concord.cache.store.CallerThread;
 import io.concord.cache.store.Scope;
@@ -47,7 +47,14 @@ import org.jspecify.annotations.Nullable;
 // Justification: the stages complete with null for a miss.
 @SuppressWarnings("NullAway")
 final class CacheFacade
-        implements CachedResults, EngineParts.Source, LocalHits.Source, LeaseWait, CommitSteps, BulkRead.Source, KeptPuts {
+        implements CachedResults,
+                EngineParts.Source,
+                LocalHits.Source,
+                LeaseWait,
+                CommitSteps,
+                BulkRead.Source,
+                MethodResults,
+                KeptPuts {
     private static final Object ABSENT = new Object();
 
     private final Parts cache;
@@ -101,12 +108,12 @@ final class CacheFacade
     }
 
     @Override
- public boolean keepsPuts() {
- return entries().keepsPuts();
- }
+    public boolean keepsPuts() {
+        return entries().keepsPuts();
+    }
 
- @Override
- public HitVerifier verifier() {
+    @Override
+    public HitVerifier verifier() {
         var outsideOfCalls = new CallContext.Fixed(null, OptionalLong.empty(), Object.class, false, false);
         return new ResultVerifier(
                 in(outsideOfCalls),
@@ -172,7 +179,20 @@ final class CacheFacade
         if (found == null) {
             return awaitRead(key);
         }
-        return found == ABSENT ? null : found;
+        return found == ABSENT ? watched(key, null) : found;
+    }
+
+    /** Returns the result of a read. A miss without the context of a method has no load whose end the engine would see. */
+    private @Nullable Object watched(Object key, @Nullable Object found) {
+        if (found == null && call instanceof ResultPolicy) {
+            values().missedDirectly(key);
+        }
+        return found;
+    }
+
+    @Override
+    public void returned(Object key, @Nullable Object result, long stamp) {
+        values().returned(key, result, stamp);
     }
 
     private @Nullable Object awaitRead(Object key) {
@@ -270,7 +290,7 @@ final class CacheFacade
         var slot = readable(values(), key, caller);
         return slot == null
                 ? CompletableFuture.completedFuture(null)
-                : rules().read(slot).thenApply(ReadResult::value);
+                : rules().read(slot).thenApply(read -> watched(key, read.value()));
     }
 
     private CompletionStage<Object> load(Object key, Caller caller, Supplier<CompletionStage<Object>> untimed) {
@@ -323,7 +343,9 @@ final class CacheFacade
         } catch (UnsupportedKeyException e) {
             if (value != null && keepsPuts()) {
                 return CompletableFuture.failedFuture(new IllegalArgumentException(
-                        "cache '" + entries().name() + "' cannot store a put: " + e.getMessage() + ". Use a text, a number or a record as its key", e));
+                        "cache '" + entries().name() + "' cannot store a put: " + e.getMessage()
+                                + ". Use a text, a number or a record as its key",
+                        e));
             }
             return evictAll(key, entries().namesToEvict(key)).thenCompose(evicted -> CompletableFuture.failedFuture(e));
         }

@@ -1,9 +1,7 @@
 package io.concord.cdi;
 
-import javax.cache.annotation.CachePut;
-import javax.cache.annotation.CacheValue;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.concord.jcache.api.ConcordCache;
 import jakarta.enterprise.context.Dependent;
@@ -12,9 +10,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import javax.cache.Cache;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.logging.Logger;
 import javax.cache.annotation.CacheKey;
+import javax.cache.annotation.CachePut;
 import javax.cache.annotation.CacheRemove;
 import javax.cache.annotation.CacheResult;
+import javax.cache.annotation.CacheValue;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,10 +31,41 @@ class LocalValuesTest {
         }
 
         @CachePut(cacheName = "rules")
- void put(Object key, @CacheValue Object row) {}
+        void put(Object key, @CacheValue Object row) {}
 
- @CacheRemove(cacheName = "rules")
+        @CacheRemove(cacheName = "rules")
         void evict(Object key) {}
+    }
+
+    @Dependent
+    static class Codes {
+        @CachePut(cacheName = "codes")
+        void save(int user, @CacheValue String code) {}
+
+        @CacheResult(cacheName = "codes")
+        @Nullable String find(int user) {
+            return null;
+        }
+    }
+
+    @Test
+    void codes_that_only_the_cache_has_cause_one_warning() {
+        var local = Map.of("concord.client.values", "local", "concord.client.timeout-millis", "60000");
+        var log = Logger.getLogger("io.concord.cache.local.Subscription");
+        var warnings = new CopyOnWriteArrayList<String>();
+        log.setFilter(line -> warnings.add(line.getMessage()));
+        try (var one = Applications.start(local, Codes.class);
+                var two = Applications.start(local, Codes.class)) {
+            two.select(Codes.class).get().save(0, "4711");
+            for (int user = 1; user <= 7; user++) {
+                one.select(Codes.class).get().save(user, "4711");
+                two.select(Codes.class).get().find(user);
+            }
+
+            assertThat(warnings).singleElement().asString().endsWith("concord.client.caches.codes.preset=shared");
+        } finally {
+            log.setFilter(null);
+        }
     }
 
     @Test
@@ -49,7 +82,8 @@ class LocalValuesTest {
         }
     }
 
-    @Test void a_hit_is_the_same_object_until_another_instance_evicts_it() {
+    @Test
+    void a_hit_is_the_same_object_until_another_instance_evicts_it() {
         var local = Map.of("concord.client.values", "local", "concord.client.timeout-millis", "60000");
         try (var one = Applications.start(local, Rules.class);
                 var two = Applications.start(local, Rules.class)) {

@@ -96,6 +96,16 @@ public final class LocalValues implements ValueStore {
     }
 
     @Override
+    public void missedDirectly(Object key) {
+        entries.stateWatch.missed(key);
+    }
+
+    @Override
+    public void returned(Object key, @Nullable Object result, long stamp) {
+        entries.stateWatch.returned(key, result, stamp, writes.policy());
+    }
+
+    @Override
     public List<Key> aliases(EntrySlot slot) {
         return entries.keys().aliases(((LocalSlot) slot).named());
     }

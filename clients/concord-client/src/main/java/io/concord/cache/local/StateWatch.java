@@ -52,7 +52,7 @@ public record StateWatch(LocalBackend entries) {
     }
 
     /** Returns the advice that ends each warning about state. */
-    public String remedy() {
+    String remedy() {
         var name = entries.name();
         var inBoot = PLAIN_NAME.matcher(name).matches() ? "." + name : "[" + name + "]";
         return "If the cache holds state, such as counters, locks or one-time codes, set concord.cache.caches" + inBoot
@@ -76,7 +76,7 @@ public record StateWatch(LocalBackend entries) {
     }
 
     /** Notes a miss of a read that has neither a method nor a loader. */
-    public void missed(Object key) {
+    void missed(Object key) {
         if (signs().isWatching() && entries.isLeased()) {
             signs().missed(nameOf(key).fingerprint(), entries.clock());
         }
@@ -87,7 +87,7 @@ public record StateWatch(LocalBackend entries) {
     }
 
     /** See {@link io.concord.cache.internal.MethodResults#returned}. */
-    public void returned(Object key, @Nullable Object result, long stamp, ResultPolicy policy) {
+    void returned(Object key, @Nullable Object result, long stamp, ResultPolicy policy) {
         if (signs().hasSource()) {
             return;
         }

@@ -36,6 +36,12 @@ public interface ValueStore {
         return slot(key, caller, call);
     }
 
+    /** Notes a miss of a read that has neither a method nor a loader. */
+    default void missedDirectly(Object key) {}
+
+    /** See {@link io.concord.cache.internal.MethodResults#returned}. */
+    default void returned(Object key, @Nullable Object result, long stamp) {}
+
     /** Returns the other names under which equal keys are cached. */
     List<Key> aliases(EntrySlot slot);
 

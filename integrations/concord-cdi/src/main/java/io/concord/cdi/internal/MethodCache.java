@@ -1,7 +1,8 @@
 package io.concord.cdi.internal;
 
-import io.concord.cache.internal.KeptPuts;
 import io.concord.cache.internal.Availability;
+import io.concord.cache.internal.KeptPuts;
+import io.concord.cache.internal.MethodResults;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CachedResults;
 import io.concord.jcache.api.CallContext;
@@ -103,6 +104,8 @@ final class MethodCache implements Availability.Policy {
             var key = keyAtCall.get();
             if (key != null && loaded != null) {
                 await(results.in(load).fill(key, loaded, stamp));
+            } else if (key != null && results instanceof MethodResults unstorable) {
+                unstorable.returned(key, null, stamp);
             }
         }
 
@@ -185,9 +188,9 @@ final class MethodCache implements Availability.Policy {
                     throw e;
                 } catch (RuntimeException e) {
                     if (KeptPuts.in(results)) {
- throw e;
- }
- // Fails if the old value stays, for example without the permission to write.
+                        throw e;
+                    }
+                    // Fails if the old value stays, for example without the permission to write.
                     await(results.in(call).evict(key));
                     notStored(e);
                 }
