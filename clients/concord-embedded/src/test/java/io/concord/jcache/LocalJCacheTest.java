@@ -246,7 +246,24 @@ class LocalJCacheTest {
             cache.put("alice", Objects.requireNonNullElse(cache.get("alice"), 0) + 1);
         }
 
-        assertThat(warnings).anyMatch(line -> line.matches(".*counter.*caches.prices.values=shared"));
+        assertThat(warnings).hasSize(2).allMatch(line -> line.matches(".*counter.*caches.prices.preset=shared"));
+    }
+
+    @Test
+    void codes_that_another_instance_misses_cause_a_warning() {
+        Cache<String, String> one = open();
+        Cache<String, String> other = open();
+        other.containsKey("dave");
+        for (var user : List.of("alice", "bob", "carol")) {
+            one.put(user, "4711");
+            other.get(user);
+        }
+
+        instances.store.advance(Duration.ofSeconds(10));
+        other.containsKey("dave");
+
+        await().until(() -> !warnings.isEmpty());
+        assertThat(warnings).singleElement().asString().endsWith("concord.client.caches.prices.preset=shared");
     }
 
     @Test

@@ -110,9 +110,9 @@ final class StateWarnings {
     }
 
     private void warnOfCounter() {
-        contents.warnOnce(
-                "has local values, but is used like a counter",
-                "each instance has its own value, and a put erases the values of the other instances. " + remedy);
+        contents.entries()
+                .stateWatch
+                .warn("each instance has its own counter, and a put erases those of the other instances");
     }
 
     void compared() {
