@@ -45,7 +45,11 @@ final class CacheDefinitions {
         this.ofFile = new ConcurrentHashMap<>(environment.file().caches());
     }
 
-    boolean isDeclared(String name) {
+    boolean isLocalForMethods(String name) {
+ return ofLocalMethods.contains(name);
+ }
+
+ boolean isDeclared(String name) {
         return ofFile.containsKey(name)
                 || !CachePatterns.matching(environment.cacheNames(), name).isEmpty();
     }

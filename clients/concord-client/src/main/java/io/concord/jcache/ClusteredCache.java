@@ -77,7 +77,12 @@ sealed class ClusteredCache<K, V> extends SynchronousCache<K, V> implements Conc
         engine.reportTo(reporter);
     }
 
-    OpenCache<K, V> open() {
+    @Override
+ boolean isLocalForMethods() {
+ return manager.definitions.isLocalForMethods(getName());
+ }
+
+ OpenCache<K, V> open() {
         return open;
     }
 

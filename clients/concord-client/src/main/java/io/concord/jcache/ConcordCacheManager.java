@@ -74,7 +74,7 @@ final class ConcordCacheManager implements FrameworkSettings.OfManager, ConcordC
     private final ManagerEnvironment environment;
     private final ManagerThreads threads;
     private final CacheFactory factory;
-    private final CacheDefinitions definitions;
+    final CacheDefinitions definitions;
     private final ConcurrentHashMap<String, ClusteredCache<?, ?>> caches = new ConcurrentHashMap<>();
     private final List<Consumer<ConcordCache<?, ?>>> configurers = new ArrayList<>();
     private final HibernateCheck hibernate = new HibernateCheck();

@@ -37,12 +37,15 @@ abstract class SynchronousCache<K, V> implements Cache<K, V> {
     /** Throws unless an operation may use the entries in the cluster. */
     final void requireSharedEntries() {
         open.lifeCycle().requireOpen();
-        if (!open.configuration().storesByValue()) {
+        if (!open.configuration().storesByValue() && !isLocalForMethods()) {
             throw new UnsupportedOperationException("cache '" + getName()
                     + "' has local values; versions, tags and asynchronous operations need concord.client.caches."
                     + getName() + ".values=shared");
         }
     }
+
+    /** Returns whether only its cached methods make the cache local. The application can then still rely on its shared entries. */
+    abstract boolean isLocalForMethods();
 
     /** Starts an operation on this thread and waits for its result. */
     final <R> R await(Function<Call<K, V>, CompletionStage<R>> operation) {

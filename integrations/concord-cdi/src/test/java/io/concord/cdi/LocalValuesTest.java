@@ -202,6 +202,8 @@ class LocalValuesTest {
             assertThat(rules.get(7, "new")).isEqualTo("put");
             there.rules.remove(7);
             assertThat(rules.get(7, "new")).isEqualTo("new");
+            there.rules.unwrap(ConcordCache.class).removeAllAsync().toCompletableFuture().join();
+            assertThat(rules.get(7, "newest")).isEqualTo("newest");
         }
     }
 
