@@ -14,7 +14,7 @@ runs:
     - shell: bash
       run: |
         sudo apt-get update -q
-        sudo apt-get install -qy --no-install-recommends nginx haproxy prometheus postgresql mariadb-server \
+        sudo apt-get install -qy --no-install-recommends nginx haproxy prometheus postgresql mariadb-server redis-server \
           podman runc netavark aardvark-dns catatonit iptables iproute2 debootstrap etcd-server
         "$CONDA/bin/conda" create -qy -p "$RUNNER_TEMP/consul" --override-channels -c conda-forge consul=1.7.3
         echo "$RUNNER_TEMP/consul/bin" >>"$GITHUB_PATH"

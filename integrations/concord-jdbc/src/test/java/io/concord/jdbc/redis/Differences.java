@@ -1,0 +1,82 @@
+package io.concord.jdbc.redis;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Knows the keys whose state may differ on purpose, see "Differences from Redis" in {@code docs/reference/other-caches.md}. A generated
+ * program does not read such a key before its next put or eviction. This class knows no values: only Redis decides the right answers.
+ */
+final class Differences {
+    private final Set<Integer> differing = new HashSet<>();
+    private final Map<Integer, Integer> writes = new HashMap<>();
+    private final List<Transaction> open = new ArrayList<>();
+
+    static final class Transaction {
+        /** The effects that {@code transactionAware()} delays. */
+        final List<Runnable> delayed = new ArrayList<>();
+
+        /** The keys that the transaction has evicted or loaded. Its end can remove their loaded values. */
+        private final Set<Integer> touched = new HashSet<>();
+    }
+
+    boolean concern(int key) {
+        return differing.contains(key);
+    }
+
+    int writesOf(int key) {
+        return writes.getOrDefault(key, 0);
+    }
+
+    Transaction begin() {
+        var begun = new Transaction();
+        open.add(begun);
+        return begun;
+    }
+
+    void end(Transaction ended, boolean commits) {
+        open.remove(ended);
+        if (commits) {
+            ended.delayed.forEach(Runnable::run);
+        }
+    }
+
+    /** No later event but another write may change the result of a put. */
+    void put(int key) {
+        written(key);
+    }
+
+    /** @param mayBeStale whether the load has raced with a write, or can have read the old data of an entity manager */
+    void loaded(int key, @Nullable Transaction loader, boolean mayBeStale) {
+        written(key);
+        if (loader != null) {
+            loader.touched.add(key);
+        }
+        if (mayBeStale || loader != null || open.stream().anyMatch(each -> each.touched.contains(key))) {
+            differing.add(key);
+        }
+    }
+
+    void evicted(int key, @Nullable Transaction writer) {
+        written(key);
+        if (writer != null) {
+            writer.touched.add(key);
+        }
+    }
+
+    void cleared(@Nullable Transaction writer) {
+        for (int key = 0; key < Step.MANY; key++) {
+            evicted(key, writer);
+        }
+    }
+
+    private void written(int key) {
+        writes.merge(key, 1, Integer::sum);
+        differing.remove(key);
+    }
+}
