@@ -283,7 +283,7 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
     /**
      * If the value cannot be stored, removes the old one and fails. For the result or exception of a cached method, the failure is
      * only logged and counted. With {@code preset=shared}, it always fails, and an earlier put stays.
- */
+     */
     @Override
     public void put(Object key, @Nullable Object value) {
         if (MethodCall.current() instanceof SuspendingCall call && call.isHit()) {
@@ -296,7 +296,7 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
     }
 
     private Object storable(Object key, @Nullable Object value) {
-        if (value == null && !isAllowNullValues()) {
+        if (value == null && !isAllowNullValues() && !methods.keepsPuts) {
             evict(key);
         }
         return toStoreValue(value);
@@ -323,6 +323,10 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
     /** With shared values, it fails in an outage whatever the settings are: only the cluster can tell that no other value is stored. */
     @Override
     public @Nullable ValueWrapper putIfAbsent(Object key, @Nullable Object value) {
+        if (value == null && !isAllowNullValues() && methods.keepsPuts) {
+            // Redis only reads in this case.
+            return get(key);
+        }
         writes.directMisses().forget(key);
         return toValueWrapper(Stages.join(forDirectPut().putIfAbsent(key, toStoreValue(value))));
     }

@@ -92,26 +92,32 @@ record Writes(
         }
         var store = call == null ? direct(directMiss, isLoad, delayed) : ofMethod(call, miss, isLoad);
         var raced = call != null && call.run().snapshots.isRaced();
-        var returned =
-                call == null || value == null ? value : call.run().snapshots.asReturned(value);
         Supplier<@Nullable Object> keys = miss != null && miss.key().equals(key)
                 ? miss.snapshot()
                 : delayed ? cache.results.snapshotKey(key) : () -> key;
-        Supplier<@Nullable Object> values =
-                delayed && returned != null ? CallSnapshots.delayed(cache.results, returned) : () -> returned;
+        // Redis, too, stores the object as it is at the write, with the id and version that a commit has set.
+        Supplier<@Nullable Object> values = cache.keepsPuts && !isLoad ? () -> value : asReturned(call, value, delayed);
         return new Write(call, isLoad ? Kind.LOAD : Kind.PUT, key, results -> {
             var keyThen = keys.get();
             var valueThen = values.get();
             if (keyThen != null && !raced && (value == null || valueThen != null)) {
                 return store.into(results, keyThen, storable.apply(keyThen, valueThen));
             }
-            var changed = new IllegalStateException("an argument or the result was changed before it could be stored; pass or return a copy");
+            var changed = new IllegalStateException(
+                    "an argument or the result was changed before it could be stored; pass or return a copy");
             if (cache.keepsPuts && !isLoad) {
                 return CompletableFuture.failedFuture(changed);
             }
             cache.notStored(changed);
             return keyThen == null || isLoad ? CompletableFuture.completedFuture(false) : results.evict(keyThen);
         });
+    }
+
+    /** The supplier returns null if that state of the value is lost. */
+    private Supplier<@Nullable Object> asReturned(@Nullable MethodCall call, @Nullable Object value, boolean delayed) {
+        var returned =
+                call == null || value == null ? value : call.run().snapshots.asReturned(value);
+        return delayed && returned != null ? CallSnapshots.delayed(cache.results, returned) : () -> returned;
     }
 
     private Store ofMethod(MethodCall call, CallMisses.@Nullable Miss miss, boolean isLoad) {
@@ -137,7 +143,8 @@ record Writes(
 
     private Store direct(DirectMisses.@Nullable Miss miss, boolean isLoad, boolean delayed) {
         var missStamp = miss != null && miss.isRecent() ? OptionalLong.of(miss.stamp()) : OptionalLong.empty();
-        if (missStamp.isPresent() && (isLoad || ((cache.results.isLocal() || cache.keepsPuts) && UnwrappedAdvice.isLoad()))) {
+        if (missStamp.isPresent()
+                && (isLoad || ((cache.results.isLocal() || cache.keepsPuts) && UnwrappedAdvice.isLoad()))) {
             return (results, key, value) -> results.fill(key, value, missStamp.getAsLong());
         }
         cache.watchDirectPut(delayed);
@@ -236,8 +243,19 @@ record Writes(
         ending.write(
                 false, () -> CompletableFuture.completedFuture(write).thenCompose(due -> start(due, ending)), stage -> {
                     var awaited = cache.awaited(stage, false);
+                    awaitIfUnbatched(awaited);
                     Transactions.await(observed(write), throwsFailure, () -> await(awaited, failed));
                 });
+    }
+
+    /**
+     * The writes of {@code preset=shared} join no batch. Sent together, they could overflow the connection's queue or overtake each other.
+     * In an outage, their timeouts must not add up.
+     */
+    private void awaitIfUnbatched(CompletionStage<?> write) {
+        if (cache.keepsPuts && !cache.availability().isInOutage()) {
+            write.handle((done, reportedLater) -> true).toCompletableFuture().join();
+        }
     }
 
     private ObservedWait observed(Write write) {
