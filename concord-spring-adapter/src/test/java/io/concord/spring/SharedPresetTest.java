@@ -166,9 +166,9 @@ class SharedPresetTest {
     @Test
     void a_put_that_cannot_be_stored_throws_and_leaves_the_earlier_one() {
         var one = start(SHARED.withMaxEntries(1));
-        one.cache.put("alice", "4711");
+        one.cache.getNativeCache().put("alice", "4711");
 
-        assertThatThrownBy(() -> one.methods.save("bob", "0815", () -> {})).isInstanceOf(RefusedException.class);
+ assertThatThrownBy(() -> one.methods.save("bob", "0815", () -> {})).isInstanceOf(RefusedException.class);
         assertThatThrownBy(() -> one.methods.save("alice", Thread.currentThread(), () -> {})).hasMessageContaining("Thread");
         assertThatThrownBy(() -> one.cache.put(new Object(), "0815")).hasMessageContaining("as its key");
 

@@ -71,7 +71,7 @@ var namespace = namespace(name);
         var entries = new CacheEntries<K, V>(
                 new Arguments<>(configuration.keyType(), configuration.valueType()),
                 store,
-                () -> settings.ofSharedValues().expiry(),
+                settings::ofSharedValues,
                 beans.statistics(),
                 listeners::delivered,
                 environment.timeout(),

@@ -1,5 +1,7 @@
 package io.concord.cache.operation;
 
+import java.util.Set;
+import io.concord.cache.setup.CacheSetup;
 import io.concord.cache.internal.DirectMisses;
 import io.concord.cache.near.LocalCopies;
 import io.concord.cache.setup.ExpiryRules;
@@ -28,17 +30,17 @@ import org.jspecify.annotations.Nullable;
 public record CacheEntries<K, V>(
         Arguments<K, V> arguments,
         EntryStore<K, V> store,
-        Supplier<ExpiryRules> rules,
+        Supplier<CacheSetup> setup,
         CacheStatistics statistics,
         LongFunction<CompletionStage<Void>> delivered,
         Duration timeout,
         DirectMisses misses) {
     public ExpiryRules expiry() {
-        return rules.get();
+        return setup.get().expiry();
     }
 
     public CacheEntries<K, V> with(EntryStore<K, V> other) {
-        return new CacheEntries<>(arguments, other, rules, statistics, delivered, timeout, misses);
+        return new CacheEntries<>(arguments, other, setup, statistics, delivered, timeout, misses);
     }
 
     /** Returns a copy that counts only for operators, for an adapter that keeps JCache's statistics itself. */
@@ -46,7 +48,7 @@ public record CacheEntries<K, V>(
         return new CacheEntries<>(
                 arguments,
                 store,
-                rules,
+                setup,
                 new CacheStatistics(statistics.activity()),
                 delivered,
                 timeout,
@@ -55,6 +57,11 @@ public record CacheEntries<K, V>(
 
     public EntryStore.Access<K, V> on(Caller where) {
         return store.on(where, timeout);
+    }
+
+    /** Adds the mark of a put if the cache has {@code preset=shared}, see {@link LoadedEntries}. */
+    public Tags tagsOfPut(Tags tags) {
+        return setup.get().keepsPuts() ? Tags.of(LoadedEntries.marked(Set.copyOf(tags.texts()))) : tags;
     }
 
     /** Checks and encodes a value. The result of a cached method has a {@code resultType}, and must come back equal. */

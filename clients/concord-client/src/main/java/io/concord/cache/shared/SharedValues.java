@@ -91,7 +91,7 @@ public final class SharedValues implements ValueStore {
             EntrySlot slot, Object value, Set<String> tags, boolean replacesUndecodable) {
         cluster.requireOpen();
         return cluster.integration()
-                .putIfAbsent(cluster.stored(slot.key()), value, Tags.of(cluster.tagsOfPut(tags)), replacesUndecodable)
+                .putIfAbsent(cluster.stored(slot.key()), value, Tags.of(tags), replacesUndecodable)
                 .thenCompose(done -> done
                         ? CompletableFuture.completedFuture(new FillResult(true, null))
                         : existing(slot, value, tags));

@@ -75,7 +75,7 @@ public record Call<K, V>(
     }
 
     /**
-     * Returns the encoded value without tags, after a check of the value.
+     * Returns the encoded value of a put, after a check of the value.
      *
      * @param name the encoded key
      */
@@ -84,7 +84,7 @@ public record Call<K, V>(
     }
 
     Content encoded(Key name, K key, V value, Tags tags) {
-        return wiring.entries().encoded(name, key, value, tags, null);
+        return wiring.entries().encoded(name, key, value, wiring.entries().tagsOfPut(tags), null);
     }
 
     /** Returns whether the store alone can decide a conditional change, because the client does not need to know the entry. */

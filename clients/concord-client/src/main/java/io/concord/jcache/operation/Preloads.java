@@ -1,5 +1,6 @@
 package io.concord.jcache.operation;
 
+import io.concord.core.model.Tags;
 import io.concord.cache.operation.EntryState;
 import io.concord.cache.operation.OperationResult;
 import io.concord.cache.operation.Pipeline;
@@ -101,7 +102,7 @@ public record Preloads<K, V>(Call<K, V> call) {
                 .expiry()
                 .forCreation()
                 .map(expiry -> call.access()
-                        .fill(name, new Step.Fill(call.encoded(name, key, value), expiry, stamp), miss.unchanged())
+                        .fill(name, new Step.Fill(call.wiring().entries().encoded(name, key, value, Tags.NONE, null), expiry, stamp), miss.unchanged())
                         .thenApply(written -> written.as(true)))
                 .orElseGet(() -> CompletableFuture.completedFuture(OperationResult.unchanged(true)));
     }
