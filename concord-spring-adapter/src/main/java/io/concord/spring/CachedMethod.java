@@ -11,7 +11,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.regex.Pattern;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +27,6 @@ import org.springframework.cache.interceptor.CachePutOperation;
 import org.springframework.cache.interceptor.CacheableOperation;
 import org.springframework.cache.jcache.interceptor.JCacheAspectSupport;
 import org.springframework.core.BridgeMethodResolver;
-import org.springframework.core.DefaultParameterNameDiscoverer;
 import org.springframework.core.KotlinDetector;
 import org.springframework.core.MethodClassKey;
 import org.springframework.core.ReactiveAdapterRegistry;
@@ -89,6 +88,8 @@ final class CachedMethod {
     /** The type of the values that Spring stores. */
     final Type resultType;
 
+    final Supplier<List<Type>> storedTypes;
+
     /** The positions of the arguments that the key expression of a load mentions. */
     final List<Integer> keyArguments;
 
@@ -105,7 +106,6 @@ final class CachedMethod {
     private CachedMethod(Source source, Method method, Class<?> target) {
         var all = source.aspect() instanceof CacheAspectSupport spring ? spring.getCacheOperationSource() : null;
         var specific = AopUtils.getMostSpecificMethod(method, target);
-        var names = new DefaultParameterNameDiscoverer().getParameterNames(specific);
         this.source = source;
         this.specific = BridgeMethodResolver.findBridgedMethod(specific);
         this.operations =
@@ -121,22 +121,17 @@ final class CachedMethod {
         this.resultType = source.aspect() instanceof CacheAspectSupport
                 ? ResultTypes.content(method, target, isAsynchronous)
                 : ResultTypes.returned(method, target).getType();
+        this.storedTypes = () -> StoredTypes.of(method, target, operations);
         this.keyArguments = IntStream.range(0, method.getParameterCount())
-                .filter(i -> keyMentions(i, names != null && i < names.length ? names[i] : null))
+                .filter(i -> operations.stream()
+                        .anyMatch(each ->
+                                each instanceof CacheableOperation && StoredTypes.keyMentions(each, specific, i)))
                 .boxed()
                 .toList();
     }
 
     String name() {
         return specific.getDeclaringClass().getSimpleName() + "." + specific.getName();
-    }
-
-    private boolean keyMentions(int index, @Nullable String name) {
-        var mention =
-                Pattern.compile("#([ap]" + index + "|" + name + ")\\b|\\bargs\\b(?!\\[)|\\bargs\\[" + index + "]");
-        return operations.stream()
-                .filter(CacheableOperation.class::isInstance)
-                .anyMatch(load -> mention.matcher(load.getKey()).find());
     }
 
     /** Needs Reactor. */

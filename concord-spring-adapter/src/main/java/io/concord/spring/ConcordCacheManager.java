@@ -146,13 +146,15 @@ public class ConcordCacheManager extends AbstractTransactionSupportingCacheManag
         if (beans instanceof ConfigurableListableBeanFactory all) {
             given.observations.findIn(all);
             CacheAdvice.surroundAll(all);
+            BeanTypes.declareAll(all, getCacheManager());
             DatabaseWork.prepare(all, () -> getCacheManager().unwrap(ConcordCaches.class));
         }
     }
 
     @Override
     protected Collection<? extends Cache> loadCaches() {
-        client();
+        // Another bean can read a cache before all beans exist.
+        BeanTypes.declareAll(beans, client().manager());
         return given.names().stream().map(this::open).toList();
     }
 

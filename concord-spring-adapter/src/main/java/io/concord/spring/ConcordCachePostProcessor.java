@@ -61,6 +61,7 @@ public final class ConcordCachePostProcessor
             var manager = new ConcordJCacheManager(caches);
             manager.setAllowNullValues(given.isAllowNullValues());
             manager.setTransactionAware(given.isTransactionAware());
+            BeanTypes.declareAll(beans, caches);
             replacements.put(name, manager);
             ManagerBeans.add(context, name, new ManagerBeans.Member(manager, manager::suspend, cache -> false));
             return manager;

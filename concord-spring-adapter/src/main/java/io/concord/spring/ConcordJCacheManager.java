@@ -43,6 +43,7 @@ public class ConcordJCacheManager extends JCacheCacheManager {
     /** Call it when all beans exist. */
     void prepare(ConfigurableBeanFactory beans) {
         defaults.observations.findIn(beans);
+        BeanTypes.declareAll(beans, caches());
         DatabaseWork.prepare(beans, this::caches);
     }
 

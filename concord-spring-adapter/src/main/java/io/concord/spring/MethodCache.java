@@ -5,6 +5,7 @@ import io.concord.cache.internal.CommitSteps;
 import io.concord.cache.internal.DatabaseSession;
 import io.concord.cache.internal.KeptPuts;
 import io.concord.cache.internal.LocalHits;
+import io.concord.cache.internal.MethodTypes;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CacheTransaction.Outcome;
 import io.concord.jcache.api.CachedResults;
@@ -51,6 +52,9 @@ final class MethodCache implements Availability.Policy, ObservedWait.Source, Dat
     /** Null unless the cache follows its database. */
     final @Nullable DatabaseFollower follower;
 
+    /** Null without {@code preset=shared}. */
+    final @Nullable MethodTypes types;
+
     private final String name;
     private final Availability availability;
     private final AtomicBoolean hasWarnedOfRollback = new AtomicBoolean();
@@ -85,6 +89,7 @@ final class MethodCache implements Availability.Policy, ObservedWait.Source, Dat
         this.stored = entries.results(this);
         this.keepsPuts = KeptPuts.in(stored);
         this.verifier = settings.verify() > 0 ? stored.verifier() : null;
+        this.types = keepsPuts ? entries.getCacheManager().unwrap(MethodTypes.class) : null;
         this.results = follower == null ? stored : followed(follower);
         this.putAfterMissIsLoad = results instanceof LocalHits.Source source && source.putAfterMissIsLoad();
         if (weigher != null

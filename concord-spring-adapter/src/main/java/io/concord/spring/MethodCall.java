@@ -86,7 +86,7 @@ class MethodCall implements MethodChanges.Call, CallContext, DatabaseSession.Sou
         var call = current();
         if (call != null) {
             call.hasAskedManager = true;
-            call.caches = cache.appendedTo(call.caches);
+            call.add(cache);
         }
     }
 
@@ -94,7 +94,15 @@ class MethodCall implements MethodChanges.Call, CallContext, DatabaseSession.Sou
     static void named(MethodCache cache) {
         var call = current();
         if (call != null && !call.hasAskedManager) {
-            call.caches = cache.appendedTo(call.caches);
+            call.add(cache);
+        }
+    }
+
+    private void add(MethodCache cache) {
+        caches = cache.appendedTo(caches);
+        if (cache.types != null) {
+            // The search among the beans does not find every method.
+            cache.types.declare(method().storedTypes);
         }
     }
 

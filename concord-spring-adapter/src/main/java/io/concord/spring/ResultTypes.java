@@ -14,7 +14,7 @@ import org.springframework.core.ResolvableType;
 /** Finds the type that Spring stores for a method: without {@code Optional}, future or {@code Mono}, and a list for a {@code Flux}. */
 final class ResultTypes {
     /** Ends recursive bounds, such as {@code T extends Comparable<T>}. */
-    private static final int DEPTH_MAX = 6;
+    static final int DEPTH_MAX = 6;
 
     private ResultTypes() {}
 

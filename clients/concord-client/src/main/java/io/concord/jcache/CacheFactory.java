@@ -50,7 +50,7 @@ record CacheFactory(
     <K, V> ClusteredCache<K, V> make(
             CacheSources given, CacheDefinitions.Definition<K, V> definition, Consumer<ConcordCache<?, ?>> configurer) {
         var name = given.name();
-var namespace = namespace(name);
+        var namespace = namespace(name);
         var configuration = new LiveConfiguration<>(definition.configuration());
         var complete = configuration.copy();
         var beans = CacheBeans.of(manager.getURI(), name, configuration);
@@ -66,7 +66,7 @@ var namespace = namespace(name);
                 new SetupResolver(sources(given, complete, policy).withTiers(definition.size()), environment.near());
         var setup = settings.ofSharedValues();
         var watch = new SharedWatch(observer -> environment.connection().watch(namespace, observer), threads.timer());
-        var store = store(namespace, configuration, setup, near(namespace, setup, watch));
+        var store = store(namespace, configuration, settings, near(namespace, setup, watch));
         var listeners = new Listeners<K, V>(store.opening(), threads.steps());
         var entries = new CacheEntries<K, V>(
                 new Arguments<>(configuration.keyType(), configuration.valueType()),
@@ -110,11 +110,11 @@ var namespace = namespace(name);
     }
 
     /** A configuration without a policy has the standard factory of the eternal one. The client's time to live overrides any eternal policy. */
-    private static CacheSources sources(CacheSources given, CompleteConfiguration<?, ?> configuration, ExpiryPolicy policy) {
-        var sources = given
-                .with(
-                        SettingSource.CREATOR,
-                        layer -> layer.with(CacheSetting.STORE_BY_VALUE, Optional.of(configuration.isStoreByValue())));
+    private static CacheSources sources(
+            CacheSources given, CompleteConfiguration<?, ?> configuration, ExpiryPolicy policy) {
+        var sources = given.with(
+                SettingSource.CREATOR,
+                layer -> layer.with(CacheSetting.STORE_BY_VALUE, Optional.of(configuration.isStoreByValue())));
         boolean hasNoPolicy = policy instanceof EternalExpiryPolicy
                 && (EternalExpiryPolicy.factoryOf().equals(configuration.getExpiryPolicyFactory())
                         || sources.chosen(CacheSetting.TIME_TO_LIVE).isPresent());
@@ -157,17 +157,23 @@ var namespace = namespace(name);
     }
 
     private <K, V> EntryStore<K, V> store(
-            Namespace namespace, LiveConfiguration<K, V> configuration, CacheSetup setup, NearCache near) {
+            Namespace namespace, LiveConfiguration<K, V> configuration, SetupResolver settings, NearCache near) {
+        // Without the preset, an earlier client can share the cache, and would fail to read such a value.
+        var codecs = environment
+                .codecs()
+                .allowing(
+                        manager.methodClasses,
+                        () -> "shared".equals(settings.ofSharedValues().get(CacheSetting.PRESET)));
         return new EntryStore<>(
                 environment.connection(),
                 namespace,
                 new NamespaceOpening(
                         environment.connection(),
                         namespace,
-                        setup.eviction(),
+                        settings.ofSharedValues().eviction(),
                         environment.caches().reopens()),
-                environment.codecs().keys(configuration.keyType()),
-                environment.codecs().values(configuration.valueType()),
+                codecs.keys(configuration.keyType()),
+                codecs.values(configuration.valueType()),
                 environment.unreadableIsMiss(),
                 near);
     }

@@ -1,16 +1,16 @@
 package io.concord.jcache;
 
-import io.concord.settings.SettingLayer;
-import io.concord.cache.setup.CacheSources;
 import io.concord.cache.EvictionRetries;
 import io.concord.cache.internal.Availability;
 import io.concord.cache.internal.FrameworkSettings;
 import io.concord.cache.internal.MethodCaches;
+import io.concord.cache.internal.MethodTypes;
 import io.concord.cache.internal.OutageSource;
 import io.concord.cache.local.LocalConnection;
 import io.concord.cache.near.Borrower;
 import io.concord.cache.near.NearCache;
 import io.concord.cache.operation.BulkRemovals;
+import io.concord.cache.setup.CacheSources;
 import io.concord.cache.setup.SetupResolver;
 import io.concord.cache.statistics.Reporter;
 import io.concord.cache.store.CallerThread;
@@ -25,7 +25,9 @@ import io.concord.jcache.api.ConcordCache;
 import io.concord.jcache.api.ConcordCaches;
 import io.concord.jcache.api.Outage;
 import io.concord.jcache.api.RefusedException;
+import io.concord.jcache.codec.MethodClasses;
 import io.concord.settings.CacheSetting;
+import io.concord.settings.SettingLayer;
 import io.concord.spi.EmbeddedLink;
 import io.concord.spi.Failures;
 import io.concord.spi.Suspendable;
@@ -60,13 +62,16 @@ import org.jspecify.annotations.Nullable;
  * <p>Creating a cache does not wait for the cluster, so the first operation finds a missing permission. Only a cache with
  * listeners in its configuration waits for its watch.
  */
-final class ConcordCacheManager implements FrameworkSettings.OfManager, ConcordCaches, EmbeddedLink.Client, Suspendable, OutageSource {
+final class ConcordCacheManager
+        implements FrameworkSettings.OfManager, ConcordCaches, EmbeddedLink.Client, Suspendable, OutageSource {
     private static final EntryName PING = new EntryName(Namespace.DEFAULT, new Key("concord-ping"));
 
     final EvictionRetries evictionRetries = new EvictionRetries();
     final Availability.Connection waits = new Availability.Connection();
     final Outage outage = new Outage(this::pingAsync);
     final LocalConnection localCaches;
+    final MethodClasses methodClasses = new MethodClasses();
+
     private final ConcordCachingProvider provider;
     private final URI uri;
     private final WeakReference<ClassLoader> classLoader;
@@ -165,18 +170,18 @@ final class ConcordCacheManager implements FrameworkSettings.OfManager, ConcordC
         return create(environment.sources(Objects.requireNonNull(name, "cacheName")), configuration);
     }
 
-    
-        @Override
-        public void checkDefaults(Map<String, String> settings) {
-            environment.checkDefaults(settings);
-        }
+    @Override
+    public void checkDefaults(Map<String, String> settings) {
+        environment.checkDefaults(settings);
+    }
 
-        @Override
-        public Cache<Object, Object> createCache(String name, Configuration<Object, Object> configuration, Map<String, String> settings) {
-            return create(environment.sources(name).createdByFramework(SettingLayer.ofFramework(settings)), configuration);
- }
+    @Override
+    public Cache<Object, Object> createCache(
+            String name, Configuration<Object, Object> configuration, Map<String, String> settings) {
+        return create(environment.sources(name).createdByFramework(SettingLayer.ofFramework(settings)), configuration);
+    }
 
- private synchronized <K, V> Cache<K, V> create(CacheSources sources, Configuration<K, V> configuration) {
+    private synchronized <K, V> Cache<K, V> create(CacheSources sources, Configuration<K, V> configuration) {
         requireOpen();
         var name = sources.name();
         Objects.requireNonNull(configuration, "configuration");
@@ -351,7 +356,8 @@ final class ConcordCacheManager implements FrameworkSettings.OfManager, ConcordC
                 caches.values().stream().map(cache -> cache.open().settings()).toList();
         return open.stream().noneMatch(SetupResolver::needsCluster)
                 && (open.stream().anyMatch(SetupResolver::isLocal)
-                        || isLocalByDefault() || environment.caches().ofAnyCache(CacheSetting.PRESET).contains(CacheSetting.LOCAL)
+                        || isLocalByDefault()
+                        || environment.caches().ofAnyCache(CacheSetting.PRESET).contains(CacheSetting.LOCAL)
                         || environment.caches().ofAnyCache(CacheSetting.VALUES).contains(CacheSetting.LOCAL));
     }
 
@@ -476,6 +482,9 @@ final class ConcordCacheManager implements FrameworkSettings.OfManager, ConcordC
     public <T> T unwrap(Class<T> type) {
         if (type == MethodCaches.class) {
             return type.cast((MethodCaches) definitions::declareForMethods);
+        }
+        if (type == MethodTypes.class) {
+            return type.cast((MethodTypes) methodClasses::declare);
         }
         if (type.isInstance(this)) {
             return type.cast(this);

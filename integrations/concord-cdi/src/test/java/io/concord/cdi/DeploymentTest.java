@@ -16,6 +16,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.Map;
+import java.util.Properties;
 import javax.cache.Cache;
 import javax.cache.CacheManager;
 import javax.cache.annotation.CacheInvocationContext;
@@ -74,6 +75,26 @@ class DeploymentTest {
         @CacheResult(cacheResolverFactory = ByTenant.class)
         String ofTenant(String tenant) {
             return tenant;
+        }
+    }
+
+    record Item(String name) {}
+
+    record Stranger(String name) {}
+
+    static class SharingManager {
+        @Produces
+        @ApplicationScoped
+        CacheManager manager() {
+            var properties = new Properties();
+            properties.setProperty("concord.client.preset", "shared");
+            return new ConcordCachingProvider()
+                    .getCacheManager(URI.create(Applications.STORE.address()), null, properties);
+        }
+
+        @CacheResult(cacheName = "items")
+        Map<String, Item> items(Object key) {
+            return Map.of();
         }
     }
 
@@ -147,6 +168,20 @@ class DeploymentTest {
 
             assertThat(manager.getCache("own").get("tea")).isEqualTo("tea");
             assertThat(acme.get("acme")).isEqualTo("acme");
+        }
+    }
+
+    @Test
+    void the_manager_of_the_application_allows_the_declared_types_before_any_call() {
+        try (var application = Applications.start(Map.of(), SharingManager.class);
+                var manager = application.select(CacheManager.class).get()) {
+            var cache = manager.createCache("declared", new MutableConfiguration<>());
+
+            cache.put("alice", new Item("tea"));
+
+            assertThat(cache.get("alice")).isEqualTo(new Item("tea"));
+            assertThatThrownBy(() -> cache.put("bob", new Stranger("bob")))
+                    .hasMessageContaining("serial-filter=" + Stranger.class.getName());
         }
     }
 

@@ -6,10 +6,11 @@ import java.lang.reflect.Proxy;
 import java.util.Arrays;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 
 /**
  * Decides which classes a cache may deserialize: the types that its configuration declares, with the types of their fields; the
- * application's subtypes of these; value types and collections of the JDK and of common libraries; and classes that the
+ * application's subtypes of these; the {@link MethodClasses}; value types and collections of the JDK and of common libraries; and classes that the
  * configured filter names. A class that the filter rejects is never allowed. Safe for use by several threads.
  *
  * <p>Writing uses the same list, so an undeclared class already fails in {@code put}. A writer to the cache can choose among the
@@ -21,11 +22,13 @@ final class AllowList {
 
     private final ObjectInputFilter patterns;
     private final String filter;
+    private final Predicate<Class<?>> ofMethods;
 
     /** Classes that were allowed so far. Refusals are not cached, because a subtype that is found later may declare the class. */
     private final Set<Class<?>> allowed = ConcurrentHashMap.newKeySet();
 
-    AllowList(Class<?> declared, SerialSettings settings) {
+    AllowList(Class<?> declared, SerialSettings settings, Predicate<Class<?>> ofMethods) {
+        this.ofMethods = ofMethods;
         reachable.addAll(DeclaredTypes.reachableFrom(declared));
         patterns = settings.patterns();
         filter = settings.filter();
@@ -56,7 +59,8 @@ final class AllowList {
     /** Returns why classes are refused, and the setting that allows them all. */
     String refusalOf(Set<String> names) {
         return (names.size() == 1 ? "the class " : "each of the classes ") + String.join(", ", names)
-                + " is neither declared by the cache nor a value type of the JDK; declare the cache's types, or set"
+                + " is neither declared by the cache nor a value type of the JDK; declare the cache's types,"
+                + " name it in the signature of a cached method and use preset=shared, or set"
                 + " concord.client.serial-filter=" + String.join(";", names) + (filter.isBlank() ? "" : ";" + filter);
     }
 
@@ -69,7 +73,10 @@ final class AllowList {
         if (element.isPrimitive() || status != Status.UNDECIDED) {
             return status != Status.REJECTED;
         }
-        return reachable.contains(element) || KnownTypes.contains(element) || isSubtypeOfReachable(element);
+        return reachable.contains(element)
+                || KnownTypes.contains(element)
+                || isSubtypeOfReachable(element)
+                || ofMethods.test(element);
     }
 
     /**

@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import javax.cache.CacheException;
 
 /**
@@ -14,8 +16,19 @@ import javax.cache.CacheException;
  * @param loader the class loader of the cache manager, which finds the classes of keys and values
  * @param compressFromBytes the size from which values are compressed; 0 for never
  * @param exactKeys the classes and packages of keys whose {@code equals} compares all fields
+ * @param ofMethods tests whether a cached method declares a class
  */
-public record Codecs(ClassLoader loader, SerialSettings settings, long compressFromBytes, List<String> exactKeys) {
+public record Codecs(
+        ClassLoader loader,
+        SerialSettings settings,
+        long compressFromBytes,
+        List<String> exactKeys,
+        Predicate<Class<?>> ofMethods) {
+    /** Creates codecs that know no cached methods. */
+    public Codecs(ClassLoader loader, SerialSettings settings, long compressFromBytes, List<String> exactKeys) {
+        this(loader, settings, compressFromBytes, exactKeys, type -> false);
+    }
+
     /** Creates codecs without declared keys. */
     public Codecs(ClassLoader loader, SerialSettings settings, long compressFromBytes) {
         this(loader, settings, compressFromBytes, List.of());
@@ -24,6 +37,16 @@ public record Codecs(ClassLoader loader, SerialSettings settings, long compressF
     /** Creates codecs that do not compress. */
     public Codecs(ClassLoader loader, SerialSettings settings) {
         this(loader, settings, 0);
+    }
+
+    /** Returns codecs that also allow the classes of cached methods, as soon as the condition holds. */
+    public Codecs allowing(MethodClasses classes, BooleanSupplier condition) {
+        return new Codecs(
+                loader,
+                settings,
+                compressFromBytes,
+                exactKeys,
+                type -> condition.getAsBoolean() && classes.contains(type));
     }
 
     /**
@@ -50,7 +73,7 @@ public record Codecs(ClassLoader loader, SerialSettings settings, long compressF
     }
 
     private Serial serial(Class<?> type) {
-        return new Serial(new AllowList(type, settings), loader, settings, new Shapes());
+        return new Serial(new AllowList(type, settings, ofMethods), loader, settings, new Shapes());
     }
 
     /** Returns the application's format for values of this type, if there is one. */

@@ -1,5 +1,6 @@
 package io.concord.jcache.codec;
 
+import java.io.Serializable;
 import java.lang.reflect.Field;
 import java.lang.reflect.GenericArrayType;
 import java.lang.reflect.Modifier;
@@ -9,6 +10,7 @@ import java.lang.reflect.TypeVariable;
 import java.lang.reflect.WildcardType;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -18,8 +20,17 @@ import java.util.Set;
 public final class DeclaredTypes {
     private final Set<Class<?>> found = new LinkedHashSet<>();
     private final Set<TypeVariable<?>> variables = new LinkedHashSet<>();
+    private final Set<Class<?>> serializableOfJdk = new LinkedHashSet<>();
 
     private DeclaredTypes() {}
+
+    /** Like {@link #reachableFrom}, but includes the serializable classes of the JDK that are named, such as {@code URL}. */
+    static Set<Class<?>> ofMethods(List<Type> declared) {
+        var types = new DeclaredTypes();
+        declared.forEach(types::addType);
+        types.found.addAll(types.serializableOfJdk);
+        return types.found;
+    }
 
     public static Set<Class<?>> reachableFrom(Type type) {
         var types = new DeclaredTypes();
@@ -50,8 +61,16 @@ public final class DeclaredTypes {
     private void add(Class<?> type) {
         if (type.isArray()) {
             add(type.getComponentType());
-        } else if (!type.isPrimitive() && !isOfJdk(type) && found.add(type)) {
-            addPartsOf(type);
+        } else if (isOfJdk(type)) {
+            if (!type.isInterface() && Serializable.class.isAssignableFrom(type)) {
+                serializableOfJdk.add(type);
+            }
+        } else if (!type.isPrimitive() && found.add(type)) {
+            try {
+                addPartsOf(type);
+            } catch (NoClassDefFoundError | TypeNotPresentException e) {
+                // A field has the type of an absent library. That must not fail the values of other classes.
+            }
         }
     }
 

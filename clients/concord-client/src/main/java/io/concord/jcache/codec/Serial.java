@@ -148,7 +148,8 @@ record Serial(AllowList allowed, ClassLoader loader, SerialSettings settings, Sh
 
     /** Returns a copy without the allow-list. It must never be used to read. */
     Serial allowingAll() {
-        return new Serial(new AllowList(Object.class, settings.withFilter("*")), loader, settings, shapes);
+        return new Serial(
+                new AllowList(Object.class, settings.withFilter("*"), type -> false), loader, settings, shapes);
     }
 
     /** Returns why the classes of a key are refused, all at once; empty if they are allowed. */

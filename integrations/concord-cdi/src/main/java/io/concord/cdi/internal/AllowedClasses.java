@@ -1,16 +1,22 @@
 package io.concord.cdi.internal;
 
+import io.concord.cache.internal.MethodTypes;
+import io.concord.jcache.ConcordCachingProvider;
 import io.concord.jcache.codec.DeclaredTypes;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CopyOnWriteArrayList;
+import javax.cache.CacheManager;
 
 /** Collects the classes that the application's caches may deserialize. Never allows a whole package of a library. */
 final class AllowedClasses {
+    private final List<Type> types = new CopyOnWriteArrayList<>();
     private final Set<String> patterns = new TreeSet<>();
 
     synchronized void add(Class<?> bean, List<Type> stored) {
+        types.addAll(stored);
         addPackage(bean, ".**");
         for (var type : stored) {
             for (var reachable : DeclaredTypes.reachableFrom(type)) {
@@ -20,6 +26,13 @@ final class AllowedClasses {
                     addPackage(reachable, ".*");
                 }
             }
+        }
+    }
+
+    /** Also reaches a manager that the application has opened, which lacks the {@link #filter}. */
+    void declareTo(CacheManager manager) {
+        if (manager.getCachingProvider() instanceof ConcordCachingProvider) {
+            manager.unwrap(MethodTypes.class).declare(() -> types);
         }
     }
 

@@ -61,7 +61,7 @@ public class Caches {
     /** Opens the manager, so that invalid settings stop the deployment. */
     void start(
             @Observes @Priority(Interceptor.Priority.LIBRARY_BEFORE) @Initialized(ApplicationScoped.class) Object application) {
-        manager.getURI();
+        extension.declareTypesTo(manager);
         extension.cachesByReference().forEach(this::declareByReference);
         extension.atEnd(() ->
                 ofMethods.values().stream().map(MethodCache::flush).toList().forEach(CompletableFuture::join));
@@ -104,8 +104,11 @@ public class Caches {
         ofMethods.keySet().removeIf(Cache::isClosed);
         concord.useForResults(Eviction.UNSET, created.contains(cache.getName()));
         outages.keySet().removeIf(CacheManager::isClosed);
-        var outage = outages.computeIfAbsent(
-                concord.getCacheManager(), owner -> OutageSource.of(owner.unwrap(ConcordCaches.class)));
+        var outage = outages.computeIfAbsent(concord.getCacheManager(), owner -> {
+            // A resolver can have a manager of its own.
+            extension.declareTypesTo(owner);
+            return OutageSource.of(owner.unwrap(ConcordCaches.class));
+        });
         var opened = ofMethods.computeIfAbsent(
                 concord,
                 absent -> new MethodCache(

@@ -191,6 +191,10 @@ public class ConcordExtension implements Extension {
         throw new CacheException("the container has not reported the cache annotations of " + method);
     }
 
+    void declareTypesTo(CacheManager manager) {
+        allowed.declareTo(manager);
+    }
+
     void atEnd(Runnable work) {
         connections.atEnd(work);
     }

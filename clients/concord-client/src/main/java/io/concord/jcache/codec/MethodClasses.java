@@ -1,0 +1,49 @@
+package io.concord.jcache.codec;
+
+import java.lang.reflect.Type;
+import java.util.List;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Supplier;
+
+/**
+ * The classes that the cached methods of one manager declare. They count for all its caches, because a resolver can choose any cache,
+ * and applications put parts of a result into other caches. Safe for use by several threads.
+ *
+ * <p>The application has not chosen these types as a filter. So a type allows only the subtypes in its own package, and a type of the
+ * JDK or an interface without methods allows none.
+ */
+public final class MethodClasses {
+    private final Set<Supplier<List<Type>>> known = ConcurrentHashMap.newKeySet();
+    private final Queue<Supplier<List<Type>>> unread = new ConcurrentLinkedQueue<>();
+    private final Set<Class<?>> classes = ConcurrentHashMap.newKeySet();
+
+    /** Adds types. They are read on first need, so an application that needs none starts no slower. */
+    public void declare(Supplier<List<Type>> types) {
+        if (!known.contains(types)) {
+            // In this order, a concurrent caller cannot return before the types count.
+            unread.add(types);
+            known.add(types);
+        }
+    }
+
+    boolean contains(Class<?> type) {
+        // A supplier stays in the queue until its classes count, so a concurrent caller reads it, too.
+        for (var types = unread.peek(); types != null; types = unread.peek()) {
+            classes.addAll(DeclaredTypes.ofMethods(types.get()));
+            unread.remove(types);
+        }
+        if (!DeclaredTypes.isOfJdk(type) && classes.stream().anyMatch(declared -> opens(declared, type))) {
+            classes.addAll(DeclaredTypes.ofMethods(List.of(type)));
+        }
+        return classes.contains(type);
+    }
+
+    private static boolean opens(Class<?> declared, Class<?> subtype) {
+        return declared.isAssignableFrom(subtype)
+                && declared.getPackageName().equals(subtype.getPackageName())
+                && (!declared.isInterface() || declared.getMethods().length > 0);
+    }
+}

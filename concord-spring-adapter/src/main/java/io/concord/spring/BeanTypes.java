@@ -1,0 +1,78 @@
+package io.concord.spring;
+
+import io.concord.cache.internal.MethodTypes;
+import java.lang.System.Logger.Level;
+import java.lang.reflect.Proxy;
+import java.lang.reflect.Type;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import javax.cache.CacheManager;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.framework.Advised;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.cache.annotation.AnnotationCacheOperationSource;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
+
+/** The {@link StoredTypes} of all methods of a bean's class. With them, an instance reads the puts of others before it has called a method. */
+record BeanTypes(Class<?> bean) implements Supplier<List<Type>> {
+    private static final System.Logger LOG = System.getLogger(BeanTypes.class.getName());
+
+    /** Declares the beans whose classes are known so far, and creates none. */
+    static void declareAll(@Nullable BeanFactory factory, CacheManager manager) {
+        if (factory instanceof ConfigurableListableBeanFactory beans) {
+            beans.getBeanNamesIterator().forEachRemaining(name -> {
+                try {
+                    classesOf(beans, name)
+                            .filter(type -> !isOfPlatform(type))
+                            .map(BeanTypes::new)
+                            .forEach(manager.unwrap(MethodTypes.class)::declare);
+                } catch (RuntimeException | LinkageError e) {
+                    LOG.log(Level.DEBUG, "the class of bean '" + name + "' is unknown", e);
+                }
+            });
+            declareAll(beans.getParentBeanFactory(), manager);
+        }
+    }
+
+    private static Stream<Class<?>> classesOf(ConfigurableListableBeanFactory beans, String name) {
+        var target = beans.containsSingleton(name) && beans.getSingleton(name) instanceof Advised proxy
+                ? proxy.getTargetClass()
+                : null;
+        return Stream.<Class<?>>concat(Stream.ofNullable(target), Stream.ofNullable(beans.getType(name, false)))
+                .flatMap(type -> Proxy.isProxyClass(type)
+                        ? Stream.of(type.getInterfaces())
+                        : Stream.of(ClassUtils.getUserClass(type)));
+    }
+
+    /** Most beans are Boot's own, and have no cached methods. */
+    private static boolean isOfPlatform(Class<?> type) {
+        return type.getName().startsWith("java.") || type.getName().startsWith("org.springframework.boot.");
+    }
+
+    @Override
+    public List<Type> get() {
+        var types = new ArrayList<Type>();
+        var annotations = new AnnotationCacheOperationSource(false);
+        var owners = new ArrayList<Class<?>>(ClassUtils.getAllInterfacesForClassAsSet(bean));
+        owners.add(bean);
+        try {
+            for (var owner : owners) {
+                ReflectionUtils.doWithMethods(
+                        owner,
+                        method -> types.addAll(StoredTypes.of(
+                                method,
+                                bean,
+                                Objects.requireNonNullElse(annotations.getCacheOperations(method, bean), List.of()))),
+                        ReflectionUtils.USER_DECLARED_METHODS);
+            }
+        } catch (RuntimeException | LinkageError e) {
+            LOG.log(Level.DEBUG, "the methods of " + bean + " cannot be read", e);
+        }
+        return types;
+    }
+}
