@@ -21,6 +21,12 @@ final class CacheManagers {
                 .build();
     }
 
+    static CacheManager concordShared(Servers.Secured concord) {
+        var properties = concord.properties();
+        properties.setProperty("concord.client.preset", "shared");
+        return ConcordCacheManager.builder(concord.uri(), properties).build();
+    }
+
     static CacheManager concordLocal(Servers.Secured concord) {
         return concordLocal(concord, "");
     }

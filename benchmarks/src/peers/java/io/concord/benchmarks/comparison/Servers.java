@@ -36,10 +36,15 @@ final class Servers {
         }
 
         Properties properties(String nearCache) {
+            var properties = properties();
+            properties.setProperty("concord.client.near-cache", nearCache);
+            return properties;
+        }
+
+        Properties properties() {
             var properties = new Properties();
             properties.setProperty("concord.client.token", token);
             properties.setProperty("concord.client.timeout-millis", Integer.toString(CALL_TIMEOUT_MILLIS));
-            properties.setProperty("concord.client.near-cache", nearCache);
             properties.setProperty("concord.client.serial-filter", Catalogue.class.getPackageName() + ".*");
             return properties;
         }

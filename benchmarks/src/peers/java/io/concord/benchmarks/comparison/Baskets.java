@@ -1,0 +1,54 @@
+package io.concord.benchmarks.comparison;
+
+import java.io.Serializable;
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.springframework.cache.annotation.CacheEvict;
+import org.springframework.cache.annotation.CachePut;
+import org.springframework.cache.annotation.Cacheable;
+
+/** The service of one instance of an application that keeps mutable beans in its caches. Its methods cost nothing. */
+public class Baskets {
+    /** A mutable bean, so each caller needs its own copy. */
+    public static final class Basket implements Serializable {
+        private static final long serialVersionUID = 1;
+
+        long id;
+        long version;
+        String customer;
+        BigDecimal total;
+        Instant created;
+        ArrayList<String> items = new ArrayList<>(List.of("spade", "rake", "gloves"));
+
+        Basket(long id, long version) {
+            this.id = id;
+            this.version = version;
+            this.customer = "Customer " + id + " with a name of ordinary length";
+            this.total = BigDecimal.valueOf(id, 2);
+            this.created = Instant.ofEpochSecond(id);
+        }
+    }
+
+    /** Returns version 0 after a miss. */
+    @Cacheable("baskets")
+    public Basket find(long id) {
+        return new Basket(id, 0);
+    }
+
+    @CachePut(cacheNames = "baskets", key = "#p0")
+    public Basket save(long id, long version) {
+        return new Basket(id, version);
+    }
+
+    @Cacheable("new-baskets")
+    public Basket findNew(long id) {
+        return new Basket(id, 0);
+    }
+
+    @CacheEvict(cacheNames = "new-baskets", allEntries = true)
+    public void clearNew() {
+        // The annotation does the work.
+    }
+}

@@ -1,0 +1,143 @@
+package io.concord.benchmarks.comparison;
+
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.springframework.cache.CacheManager;
+import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+
+/** Compares {@code preset=shared} with Redis: hits, misses and puts of a mutable bean in two instances. */
+public final class SharedComparison {
+    private static final String CONCORD = "Concord, `preset=shared`";
+    private static final String REDIS = "Redis";
+    private static final int CALLERS = 16;
+    private static final int KEYS = 2_000;
+
+    /** A row of the table. */
+    enum Work {
+        HITS("hits"),
+        MISSES("misses"),
+        PUTS("puts"),
+        PUTS_AND_READS("a put, then a read in the other instance");
+
+        private final String title;
+
+        Work(String title) {
+            this.title = title;
+        }
+    }
+
+    private SharedComparison() {}
+
+    public static void main(String[] arguments) {
+        Machine.run(machine -> {
+            var servers = new Servers(machine);
+            compare(servers.concord(), servers.redis(), new Turns(60, 15, 500));
+        });
+    }
+
+    static void compare(Servers.Secured cluster, Cluster server, Turns turns)
+            throws InterruptedException, ExecutionException {
+        var concord = new Shop(() -> CacheManagers.concordShared(cluster));
+        var redis = new Shop(() -> CacheManagers.redis(server));
+        concord.fill(turns);
+        redis.fill(turns);
+        var table = new Table("calls a second", List.of(CONCORD, REDIS));
+        turns.measure(List.of(Work.values()), work -> trials(work, concord, redis), table);
+        table.print();
+    }
+
+    static List<Trial> trials(Work work, Shop concord, Shop redis) {
+        var reference = new ShopTrial(work, redis, null);
+        return List.of(new ShopTrial(work, concord, reference), reference);
+    }
+
+    /** Two instances of the application. Hits read the ids below {@code KEYS}, and each row with puts has as many further ids. */
+    static final class Shop {
+        private final List<Baskets> instances;
+        private final AtomicLong counter = new AtomicLong();
+
+        Shop(Supplier<CacheManager> managers) {
+            instances = List.of(instance(managers.get()), instance(managers.get()));
+        }
+
+        private static Baskets instance(CacheManager manager) {
+            var context = new AnnotationConfigApplicationContext();
+            Beans.enableCaching(context, manager);
+            context.registerBean(Baskets.class);
+            context.refresh();
+            return context.getBean(Baskets.class);
+        }
+
+        void fill(Turns turns) throws InterruptedException, ExecutionException {
+            turns.inParallel(CALLERS, first -> {
+                for (int id = first; id < KEYS; id += CALLERS) {
+                    instances.get(0).save(id, 1);
+                }
+            });
+        }
+
+        void call(Work work, int caller) {
+            var own = instances.get(caller % 2);
+            switch (work) {
+                case HITS -> read(own, ThreadLocalRandom.current().nextInt(KEYS), 1);
+                case MISSES -> own.findNew(counter.incrementAndGet());
+                case PUTS -> own.save(KEYS + idOf(caller), counter.incrementAndGet());
+                case PUTS_AND_READS -> {
+                    var saved = own.save(2 * KEYS + idOf(caller), counter.incrementAndGet());
+                    read(instances.get(1 - caller % 2), saved.id, saved.version);
+                }
+            }
+        }
+
+        /** Each caller puts its own keys, so it knows their versions. */
+        private static long idOf(int caller) {
+            return ThreadLocalRandom.current().nextLong(KEYS / CALLERS) * CALLERS + caller;
+        }
+
+        /** Fails for a miss and for a stale value. It changes the bean, so a later read also fails unless it gets a copy. */
+        private static void read(Baskets instance, long id, long version) {
+            var basket = instance.find(id);
+            if (basket.id != id || basket.version != version || !basket.items.remove("rake")) {
+                throw new IllegalStateException("basket " + id + " differs from its put of version " + version);
+            }
+        }
+    }
+
+    private static final class ShopTrial extends Trial {
+        private final Work work;
+        private final Shop shop;
+        private final @Nullable Trial redis;
+
+        /** @param redis null for the trial of Redis itself */
+        ShopTrial(Work work, Shop shop, @Nullable Trial redis) {
+            super(CALLERS);
+            this.work = work;
+            this.shop = shop;
+            this.redis = redis;
+        }
+
+        @Override
+        void call(int caller) {
+            shop.call(work, caller);
+        }
+
+        /** A full cache would store no load, and its misses would look fast. */
+        @Override
+        void turn(Turns turns) throws InterruptedException, ExecutionException {
+            super.turn(turns);
+            if (work == Work.MISSES) {
+                shop.instances.forEach(Baskets::clearNew);
+            }
+        }
+
+        @Override
+        void report(Table table) {
+            var share = redis == null ? "" : " (" + Table.number(shareOf(redis)) + ")";
+            table.put(work.title, redis == null ? REDIS : CONCORD, rate() + share);
+        }
+    }
+}
