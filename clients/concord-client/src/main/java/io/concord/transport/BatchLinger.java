@@ -5,6 +5,7 @@ import java.util.concurrent.TimeUnit;
 /**
  * A short wait for callers that were answered together. Most of them submit their next operation at once, and the wait lets these
  * operations share a request. A thread is one caller, however many operations it submits, and a single caller is not waited for.
+ * Among several callers, a thread's fills count as a further caller, because they can run in the background.
  * If callers do not return, the wait takes place less and less often. Guarded by the lock of the {@link Dispatcher}.
  */
 final class BatchLinger {

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -256,12 +257,23 @@ final class Dispatcher implements AutoCloseable {
 
     /** Waits briefly for new operations of the callers that were just answered, unless enough operations are waiting already. */
     private void gather(List<PendingOperation> answered) {
-        var callers = (int)
-                answered.stream().mapToLong(PendingOperation::caller).distinct().count();
-        if (queue.waiting() < Math.max(callers, SMALL_BATCH) && linger.begin(callers)) {
+        int callers = callers(answered, pending -> true);
+        // A caller that does not wait for its fill returns with two operations: the next fill, and the next read.
+        int expected = callers < 2
+                ? callers
+                : callers(answered, PendingOperation::isFill) + callers(answered, pending -> !pending.isFill());
+        if (queue.waiting() < Math.max(expected, SMALL_BATCH) && linger.begin(expected)) {
             long round = linger.round();
             cancelGathering = later(BatchLinger.NANOS_MAX, () -> linger.timeIsOver(round));
         }
+    }
+
+    private static int callers(List<PendingOperation> operations, Predicate<PendingOperation> counts) {
+        return (int) operations.stream()
+                .filter(counts)
+                .mapToLong(PendingOperation::caller)
+                .distinct()
+                .count();
     }
 
     /** Makes lanes ready again after a pause, and as soon as the retry budget allows it. Returns whether they are ready now. */

@@ -152,6 +152,10 @@ final class PendingOperation {
         return operation instanceof BatchOperation.Write write && write.change() instanceof DataOperation.Replace;
     }
 
+    boolean isFill() {
+        return operation instanceof BatchOperation.Write write && write.change() instanceof DataOperation.Fill;
+    }
+
     boolean opensCache() {
         return operation instanceof BatchOperation.Write write && write.change() instanceof DataOperation.OpenCache;
     }

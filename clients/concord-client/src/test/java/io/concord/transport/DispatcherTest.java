@@ -263,6 +263,50 @@ class DispatcherTest {
         }
     }
 
+    @Test
+    void the_fills_and_next_reads_of_callers_that_were_answered_together_share_a_request() throws InterruptedException {
+        answerMisses(2);
+
+        fillAndReadAsAnother("tea");
+        fillAndReadAsAnother("rice");
+
+        assertThat(sizeOfLastRequest()).isEqualTo(4);
+    }
+
+    @Test
+    void a_single_caller_with_a_fill_is_not_waited_for() throws InterruptedException {
+        answerMisses(1);
+
+        put("tea", "v");
+
+        assertThat(sizeOfLastRequest()).isEqualTo(1);
+    }
+
+    /** Lets one request answer a fill and a read of each caller. */
+    private void answerMisses(int callers) throws InterruptedException {
+        dispatcher = dispatcher(settings(10_000, 1), new FakeTokens("t1"));
+        prime();
+        exchange.hold();
+        put("first", "v");
+        for (int i = 0; i < callers; i++) {
+            fillAndReadAsAnother("k" + i);
+        }
+        settle();
+        exchange.release();
+        settle();
+        assertThat(sizeOfLastRequest()).isEqualTo(2 * callers);
+    }
+
+    private void fillAndReadAsAnother(String key) throws InterruptedException {
+        var put = new DataOperation.Put(at(key), value("v"), Precondition.absent(), Expiry.never(), true);
+        var caller = new Thread(() -> {
+            submit(PendingOperation.of(new DataOperation.Fill(put, 1), ids.next()));
+            get("after-" + key);
+        });
+        caller.start();
+        caller.join();
+    }
+
     /** Lets one request answer several callers. */
     private void answerTogether(int callers) throws InterruptedException {
         prime();
