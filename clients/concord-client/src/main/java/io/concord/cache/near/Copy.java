@@ -3,11 +3,11 @@ package io.concord.cache.near;
 import io.concord.core.model.Entry;
 import io.concord.core.model.Key;
 import io.concord.core.operation.DataOutcome.Found;
+import io.concord.jcache.codec.Templates.Template;
 import io.concord.jcache.codec.ValueSizes;
 import java.lang.reflect.Type;
 import java.util.Objects;
 import java.util.function.BiFunction;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** One revision of an entry in memory, or its absence. Hits update the counters without a lock; a lost update does no harm. */
@@ -33,7 +33,7 @@ public final class Copy extends EvictionOrder.Item {
     private final NearEntries owner;
     private volatile @Nullable Decoded decoded;
 
-    /** A value that fits this type of a result, or {@link #MUTABLE}. */
+    /** A value that fits this type of a result, its {@link Template}, or {@link #MUTABLE}. */
     private record Decoded(@Nullable Type type, Object value) {}
 
     Copy(Key key, Found found, NearEntries owner) {
@@ -51,20 +51,23 @@ public final class Copy extends EvictionOrder.Item {
      * Returns the value: the same object each time if it may be shared and fits into the near cache, otherwise a new one.
      *
      * @param type the type that the decoder checks the value against; null for none
+     * @param keeper returns the value if hits may share it, a {@link Template} if they can copy it, and otherwise null
      * @return null if the decoder returns null
      */
     public @Nullable Object value(
             @Nullable Type type,
             BiFunction<Entry, @Nullable Type, @Nullable Object> decoder,
-            Predicate<Object> shareable) {
+            BiFunction<Entry, Object, @Nullable Object> keeper) {
         var known = decoded;
         var mutable = known != null && known.value == MUTABLE;
         if (known != null && !mutable && (type == null || Objects.equals(type, known.type))) {
-            return known.value;
+            return known.value instanceof Template template ? template.newCopy() : known.value;
         }
-        var value = decoder.apply(found.entry().orElseThrow(), type);
+        var entry = found.entry().orElseThrow();
+        var value = decoder.apply(entry, type);
         if (!mutable && value != null) {
-            decoded = new Decoded(type, shareable.test(value) && reserve(value) ? value : MUTABLE);
+            var kept = keeper.apply(entry, value);
+            decoded = new Decoded(type, kept != null && reserve(value) ? kept : MUTABLE);
         }
         return value;
     }

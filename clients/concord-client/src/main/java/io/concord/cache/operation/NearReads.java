@@ -6,6 +6,7 @@ import io.concord.core.model.Entry;
 import io.concord.core.model.Key;
 import io.concord.core.protocol.client.CacheCounts.Count;
 import io.concord.jcache.codec.Immutables;
+import io.concord.jcache.codec.Templates;
 import java.lang.reflect.Type;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
@@ -16,15 +17,28 @@ import org.jspecify.annotations.Nullable;
 public final class NearReads<V> {
     private final @Nullable LocalCopies copies;
     private final BiFunction<Entry, @Nullable Type, @Nullable Object> decoder;
-    private final Predicate<Object> shareable;
+    private final BiFunction<Entry, Object, @Nullable Object> keeper;
     private final CacheStatistics statistics;
 
-    /** @param sharesAll whether hits may return the same object even if it is mutable */
     public NearReads(CacheEntries<?, V> entries, boolean sharesAll) {
+        this(entries, sharesAll, false);
+    }
+
+    /**
+     * @param sharesAll whether hits may return the same object even if it is mutable
+     * @param keepsTemplates whether the near cache spends memory on {@link Templates} of mutable values
+     */
+    public NearReads(CacheEntries<?, V> entries, boolean sharesAll, boolean keepsTemplates) {
         var store = entries.store().withUnreadableAsMiss();
         this.copies = store.near() instanceof LocalCopies local ? local : null;
         this.decoder = (entry, type) -> store.expecting(type).decoded(entry.key(), entry.value());
-        this.shareable = sharesAll ? value -> true : Immutables::isValue;
+        var templates = new Templates();
+        this.keeper = (entry, value) -> {
+            if (sharesAll || Immutables.isValue(value)) {
+                return value;
+            }
+            return keepsTemplates ? templates.of(entry, value) : null;
+        };
         this.statistics = entries.statistics();
         if (copies != null) {
             statistics.activity().include(Count.HITS, copies::directHits);
@@ -46,7 +60,7 @@ public final class NearReads<V> {
         if (copy == null || !usable.test(copy.key())) {
             return null;
         }
-        var value = copy.value(resultType.get(), decoder, shareable);
+        var value = copy.value(resultType.get(), decoder, keeper);
         if (value != null) {
             copies.hit(copy);
             statistics.localHit();
