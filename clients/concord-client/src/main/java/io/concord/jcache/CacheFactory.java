@@ -86,7 +86,10 @@ record CacheFactory(
                         configuration,
                         settings,
                         wiring,
-                        new NearReads<>(entries, setup.get(CacheSetting.SHARE_VALUES)),
+                        new NearReads<>(
+                                entries,
+                                setup.get(CacheSetting.SHARE_VALUES),
+                                setup.get(CacheSetting.PRESET).equals(CacheSetting.SHARED)),
                         ahead,
                         listeners,
                         beans,

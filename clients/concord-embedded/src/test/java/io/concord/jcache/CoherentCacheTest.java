@@ -98,6 +98,24 @@ class CoherentCacheTest {
         assertThat(sharing.get(2L)).isSameAs(sharing.get(2L));
     }
 
+    @Test
+    void hits_of_the_shared_preset_copy_only_the_mutable_parts_of_the_last_put() {
+        var writer = cache("preset=shared");
+        var cache = cache("preset=shared");
+        writer.put(1L, new ArrayList<>(List.of("tea")));
+        awaitHit(cache, 1L);
+
+        ((List<?>) cache.get(1L)).clear();
+        var item = ((List<?>) cache.get(1L)).remove(0);
+
+        assertThat(((List<?>) cache.get(1L)).get(0)).isEqualTo("tea").isSameAs(item);
+
+        writer.put(1L, new ArrayList<>(List.of("rice")));
+        awaitHit(cache, 1L);
+
+        assertThat(cache.get(1L)).isEqualTo(List.of("rice"));
+    }
+
     @ParameterizedTest
     @CsvSource({"coherent, false", "bounded, true"})
     void shared_values_count_with_their_uncompressed_size(String mode, boolean inList) {
