@@ -299,7 +299,7 @@ public record CacheSettings(
             case "on-unavailable" ->
                 withOnUnavailable(Fallback.valueOf(value.toString().toUpperCase(Locale.ROOT)));
             case "stale-max-age" -> withStaleMaxAge((Duration) value);
-            
+
             default -> changed(copy -> copy.others.put(name, text));
         };
     }

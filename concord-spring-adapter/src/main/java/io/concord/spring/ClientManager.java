@@ -90,10 +90,11 @@ final class ClientManager {
         creating.put(name, settings);
         try {
             var configuration = new MutableConfiguration<Object, Object>()
-                            .setExpiryPolicyFactory(expiry)
-                            .setStatisticsEnabled(statistics)
-                            .setManagementEnabled(statistics);
-            var cache = manager instanceof FrameworkSettings.OfManager own ? own.createCache(name, configuration, settings.atCreation())
+                    .setExpiryPolicyFactory(expiry)
+                    .setStatisticsEnabled(statistics)
+                    .setManagementEnabled(statistics);
+            var cache = manager instanceof FrameworkSettings.OfManager own
+                    ? own.createCache(name, configuration, settings.atCreation())
                     : manager.createCache(name, configuration);
             created.add(cache);
             return cache;

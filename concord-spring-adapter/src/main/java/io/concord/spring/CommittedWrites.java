@@ -43,7 +43,8 @@ final class CommittedWrites extends TransactionAwareCacheDecorator {
             if (!put.isLoad()) {
                 expect(key, false);
             }
-            boolean mustStay = writes.cache().keepsPuts || (put.call() == null && writes.cache().results.keepsEntries());
+            boolean mustStay = writes.cache().keepsPuts
+                    || (put.call() == null && writes.cache().results.keepsEntries());
             afterCommit("a put", () -> put, mustStay ? () -> put : eviction(key));
         } else {
             direct.put(key, value);

@@ -1,29 +1,30 @@
 package io.concord.spring;
 
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.params.provider.ValueSource;
-import java.util.function.Consumer;
-import io.concord.jcache.api.NearCacheStatistics;
-import org.junit.jupiter.api.Test;
-import io.concord.jcache.api.RefusedException;
-import java.util.List;
-import java.util.ArrayList;
-import org.springframework.cache.annotation.EnableCaching;
-import org.springframework.context.annotation.AnnotationConfigApplicationContext;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.springframework.transaction.support.TransactionTemplate;
-import java.util.concurrent.CompletableFuture;
-import io.concord.embedded.ConcordTest;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
-import static org.awaitility.Awaitility.await;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.concord.embedded.ConcordTest;
+import io.concord.jcache.api.NearCacheStatistics;
+import io.concord.jcache.api.RefusedException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.cache.Cache;
 import org.springframework.cache.annotation.CachePut;
 import org.springframework.cache.annotation.Cacheable;
+import org.springframework.cache.annotation.EnableCaching;
+import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /** With {@code preset=shared}, a put is never lost, and a load is never stale. */
 @ConcordTest
@@ -64,9 +65,13 @@ class SharedPresetTest {
         var context = new AnnotationConfigApplicationContext();
         contexts.add(context);
         context.register(Caching.class, Codes.class);
-        context.registerBean(ConcordCacheManager.class, () -> ConcordCacheManager.builder().cacheDefaults(settings).build());
+        context.registerBean(
+                ConcordCacheManager.class,
+                () -> ConcordCacheManager.builder().cacheDefaults(settings).build());
         context.refresh();
-        return new Instance(context.getBean(Codes.class), requireNonNull(context.getBean(ConcordCacheManager.class).getConcordCache("codes")));
+        return new Instance(
+                context.getBean(Codes.class),
+                requireNonNull(context.getBean(ConcordCacheManager.class).getConcordCache("codes")));
     }
 
     @AfterEach
@@ -168,8 +173,9 @@ class SharedPresetTest {
         var one = start(SHARED.withMaxEntries(1));
         one.cache.getNativeCache().put("alice", "4711");
 
- assertThatThrownBy(() -> one.methods.save("bob", "0815", () -> {})).isInstanceOf(RefusedException.class);
-        assertThatThrownBy(() -> one.methods.save("alice", Thread.currentThread(), () -> {})).hasMessageContaining("Thread");
+        assertThatThrownBy(() -> one.methods.save("bob", "0815", () -> {})).isInstanceOf(RefusedException.class);
+        assertThatThrownBy(() -> one.methods.save("alice", Thread.currentThread(), () -> {}))
+                .hasMessageContaining("Thread");
         assertThatThrownBy(() -> one.cache.put(new Object(), "0815")).hasMessageContaining("as its key");
 
         assertThat(one.methods.find("bob", () -> "loaded")).isEqualTo("loaded");

@@ -99,7 +99,9 @@ final class Batches {
     }
 
     private static long lateRemovals(List<Eviction> evictions) {
-        return evictions.stream().mapToLong(eviction -> eviction.store().lateRemovals()).sum();
+        return evictions.stream()
+                .mapToLong(eviction -> eviction.store().lateRemovals())
+                .sum();
     }
 
     private static CompletionStage<Boolean> inWindows(List<Eviction> all) {

@@ -1,7 +1,5 @@
 package io.concord.cache;
 
-import io.concord.cache.setup.CacheSetup;
-import io.concord.cache.store.Retention;
 import io.concord.cache.internal.Availability;
 import io.concord.cache.local.LocalBackend;
 import io.concord.cache.local.LocalConnection;
@@ -11,6 +9,7 @@ import io.concord.cache.operation.CacheEntries;
 import io.concord.cache.operation.ClusterBackend;
 import io.concord.cache.operation.Integration;
 import io.concord.cache.operation.NearReads;
+import io.concord.cache.setup.CacheSetup;
 import io.concord.cache.setup.ExpiryRules;
 import io.concord.cache.setup.SetupResolver;
 import io.concord.cache.shared.SharedSlot;
@@ -18,6 +17,7 @@ import io.concord.cache.shared.SharedValues;
 import io.concord.cache.statistics.Reporter;
 import io.concord.cache.store.Backend.EntrySlot;
 import io.concord.cache.store.Caller;
+import io.concord.cache.store.Retention;
 import io.concord.core.model.Key;
 import io.concord.core.protocol.client.InstanceReport;
 import io.concord.jcache.api.CachedResults;

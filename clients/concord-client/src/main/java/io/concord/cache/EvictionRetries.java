@@ -39,16 +39,16 @@ public final class EvictionRetries {
 
     /** @param failure identifies one failure, so that an eviction settles only the failures before it */
     private record Eviction(Backend store, Scope scope, boolean wasReported, Object failure) {
- CompletionStage<?> send() {
- return wasReported ? store.discard(scope) : store.discardWithPuts(scope);
- }
- }
+        CompletionStage<?> send() {
+            return wasReported ? store.discard(scope) : store.discardWithPuts(scope);
+        }
+    }
 
     /** The remembered evictions of one cache. */
     final class Failed {
         private final Backend store;
         private final IntConsumer unsettled;
- private final boolean wereReported;
+        private final boolean wereReported;
         private final Map<Scope, Eviction> evictions = new LinkedHashMap<>();
         private volatile boolean isEmpty = true;
         private boolean hasOverflown;
@@ -172,14 +172,13 @@ public final class EvictionRetries {
                         eviction.store(),
                         eviction.scope(),
                         false,
-                        () -> Stages.of(() -> eviction.send())
-                                .whenComplete((done, failure) -> {
-                                    if (failure == null || !Stages.isRetryable(failure)) {
-                                        arrived.add(eviction);
-                                    } else {
-                                        failed.set(failure);
-                                    }
-                                })))
+                        () -> Stages.of(() -> eviction.send()).whenComplete((done, failure) -> {
+                            if (failure == null || !Stages.isRetryable(failure)) {
+                                arrived.add(eviction);
+                            } else {
+                                failed.set(failure);
+                            }
+                        })))
                 .toList();
         var announcements = new Announcements();
         return rest.isEmpty()

@@ -1,6 +1,5 @@
 package io.concord.cache;
 
-import io.concord.cache.RunningLoads.Load;
 import io.concord.cache.CacheChange.AfterRollback;
 import io.concord.cache.internal.DatabaseSession;
 import io.concord.cache.store.Backend.EntrySlot;
@@ -77,9 +76,10 @@ public record TransactionalCall(
                 own.load() != null || own.isChanged() ? own.load() : SessionLoads.find(sessions.session(), cache, slot);
         if (own.isChanged() && own.put() == null && (load == null || cache.store.keepsPuts())) {
             // The answer also brings the stamp that the private load needs.
-            return cache.read(slot, slot::readPut).thenCompose(read -> read.value() != null && cache.store.keepsPuts()
-                    ? CompletableFuture.<@Nullable Object>completedFuture(read.value())
-                    : readKept(own, load));
+            return cache.read(slot, slot::readPut)
+                    .thenCompose(read -> read.value() != null && cache.store.keepsPuts()
+                            ? CompletableFuture.<@Nullable Object>completedFuture(read.value())
+                            : readKept(own, load));
         }
         return readKept(own, load);
     }
@@ -257,9 +257,9 @@ public record TransactionalCall(
     /** Keeps the end of a transaction from removing a value that is stored now, because of an earlier load, eviction or clear. */
     private void keepAfterEnd(@Nullable CacheTransaction transaction, EntrySlot slot, Object value, Set<String> tags) {
         if (transaction == null || cache.store.keepsPuts()) {
- return;
- }
- boolean isCleared = false;
+            return;
+        }
+        boolean isCleared = false;
         for (var each = transaction; each != null; each = each.outer()) {
             isCleared |= each.changes() instanceof ChangeSet set && set.withdraw(cache, slot);
         }
@@ -400,7 +400,11 @@ public record TransactionalCall(
     private CompletionStage<Boolean> submit(CacheChange change) {
         var transaction = transactionOfChange();
         change.isPrivate = transaction != null && transaction.defers();
-        if (transaction != null && change.isPrivate && cache.store.allowsDelay() && !cache.store.keepsPuts() && transaction.defer()) {
+        if (transaction != null
+                && change.isPrivate
+                && cache.store.allowsDelay()
+                && !cache.store.keepsPuts()
+                && transaction.defer()) {
             change.isAwaited = transaction.open().isEnding();
             // A local put can have the cached object itself, which the transaction has changed.
             skipAfterRollback(change, change.value != null && !cache.store.isLocal());

@@ -76,11 +76,10 @@ public final class WriteOrder implements OwnWrites {
         this.policy = policy;
         this.safeguards = safeguards;
         this.availability = Availability.of(policy, store, waits);
- this.failed = evictionRetries.new Failed(store, availability.failsChanges(), step -> {
+        this.failed = evictionRetries.new Failed(store, availability.failsChanges(), step -> {
             unsettled.addAndGet(step);
             unapplied.addAndGet(step);
         });
-        
     }
 
     @Override

@@ -46,10 +46,10 @@ final class CacheDefinitions {
     }
 
     boolean isLocalForMethods(String name) {
- return ofLocalMethods.contains(name);
- }
+        return ofLocalMethods.contains(name);
+    }
 
- boolean isDeclared(String name) {
+    boolean isDeclared(String name) {
         return ofFile.containsKey(name)
                 || !CachePatterns.matching(environment.cacheNames(), name).isEmpty();
     }
@@ -116,7 +116,10 @@ final class CacheDefinitions {
             String name, MutableConfiguration<K, V> configuration, ForeignSettings own, boolean hasTypes) {
         var settings = own.or(environment.file().switches());
         var sources = environment.sources(name);
-        if (environment.caches().ofAll(CacheSetting.ENABLE_STATISTICS).orElse(sources.ofPreset(CacheSetting.ENABLE_STATISTICS).isPresent())) {
+        if (environment
+                .caches()
+                .ofAll(CacheSetting.ENABLE_STATISTICS)
+                .orElse(sources.ofPreset(CacheSetting.ENABLE_STATISTICS).isPresent())) {
             configuration.setStatisticsEnabled(true);
         }
         settings.statistics().ifPresent(configuration::setStatisticsEnabled);

@@ -1,9 +1,9 @@
 package io.concord.jcache;
 
-import io.concord.cache.setup.SetupResolver;
 import io.concord.cache.CacheEngine;
 import io.concord.cache.internal.FrameworkSettings;
 import io.concord.cache.operation.EntryState;
+import io.concord.cache.setup.SetupResolver;
 import io.concord.cache.statistics.Reporter;
 import io.concord.core.model.KeyRange;
 import io.concord.core.model.Tags;
@@ -78,11 +78,11 @@ sealed class ClusteredCache<K, V> extends SynchronousCache<K, V> implements Conc
     }
 
     @Override
- boolean isLocalForMethods() {
- return manager.definitions.isLocalForMethods(getName());
- }
+    boolean isLocalForMethods() {
+        return manager.definitions.isLocalForMethods(getName());
+    }
 
- OpenCache<K, V> open() {
+    OpenCache<K, V> open() {
         return open;
     }
 
@@ -120,9 +120,9 @@ sealed class ClusteredCache<K, V> extends SynchronousCache<K, V> implements Conc
             return type.cast(open.beans().statistics());
         }
         if (type == SetupResolver.class) {
- return type.cast(open.settings());
- }
- if (type == FrameworkSettings.class) {
+            return type.cast(open.settings());
+        }
+        if (type == FrameworkSettings.class) {
             return type.cast((FrameworkSettings) this::addSettings);
         }
         if (type == NearCacheStatistics.class) {

@@ -46,8 +46,9 @@ public record CacheOptions(Layers ofClient, Layers ofStarter, SettingLayer ofOld
                     "concord.client.caches.default cannot be evictable or have a size, because that namespace has"
                             + " locks and configuration; give the cache another name");
         }
-        var ofOldCache = layers(sources::ofOldCache, setting -> Map.of(), sources::report).ofAll();
- return new CacheOptions(ofClient, ofStarter, ofOldCache, reopens, prefix(sources));
+        var ofOldCache = layers(sources::ofOldCache, setting -> Map.of(), sources::report)
+                .ofAll();
+        return new CacheOptions(ofClient, ofStarter, ofOldCache, reopens, prefix(sources));
     }
 
     private static Layers layers(

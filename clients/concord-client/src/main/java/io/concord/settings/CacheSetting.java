@@ -1,11 +1,11 @@
 package io.concord.settings;
 
-import static io.concord.settings.SettingSource.FRAMEWORK;
-import static io.concord.settings.SettingSource.OLD_CACHE;
 import static io.concord.settings.SettingSource.ALL_CACHES;
 import static io.concord.settings.SettingSource.BY_NAME;
 import static io.concord.settings.SettingSource.CREATOR;
+import static io.concord.settings.SettingSource.FRAMEWORK;
 import static io.concord.settings.SettingSource.OF_EXPIRY;
+import static io.concord.settings.SettingSource.OLD_CACHE;
 import static io.concord.settings.SettingSource.ONE_CACHE;
 import static io.concord.settings.SettingSource.USUAL;
 import static io.concord.settings.SettingType.BYTES;
@@ -33,26 +33,28 @@ public final class CacheSetting<T> {
 
     private static final List<CacheSetting<?>> ALL = new ArrayList<>();
 
-    public static final CacheSetting<String> PRESET = declare(
-                    "preset", words(LOCAL, SHARED, "none"), "none", USUAL)
+    public static final CacheSetting<String> PRESET = declare("preset", words(LOCAL, SHARED, "none"), "none", USUAL)
             .help(
                     "`local`: caches like Caffeine; `shared`: caches like Redis; `none` (default): the defaults of this table. Every single setting overrides a preset");
 
     public static final CacheSetting<Boolean> ENABLE_STATISTICS = declare(
                     "enable-statistics", FLAG, false, List.of(ALL_CACHES))
-            .preset(LOCAL, true).preset(SHARED, true)
+            .preset(LOCAL, true)
+            .preset(SHARED, true)
             .help(
                     "`true` (default with the preset): all caches count hits and misses; `false` (default otherwise): the configuration of each cache decides");
 
     public static final CacheSetting<String> VALUES = declare("values", words(SHARED, LOCAL), SHARED, USUAL)
-            .preset(LOCAL, LOCAL).preset(SHARED, SHARED)
+            .preset(LOCAL, LOCAL)
+            .preset(SHARED, SHARED)
             .help(
                     "where cached methods and Hibernate keep their results: in the cluster (`shared`, the default), or in each instance (`local`)");
 
     public static final CacheSetting<String> ON_UNAVAILABLE = declare(
                     "on-unavailable", words("fail", "rollback", "miss", "stale"), "fail", USUAL)
             .ifLocal("miss")
-            .preset(LOCAL, "miss").preset(SHARED, "fail")
+            .preset(LOCAL, "miss")
+            .preset(SHARED, "fail")
             .help(
                     "what cached methods and Hibernate do in an outage: `fail` (default if shared), run the method (`miss`, default if local), run it but refuse changes (`rollback`), or answer from memory (`stale`)");
 
@@ -74,7 +76,9 @@ public final class CacheSetting<T> {
     public static final CacheSetting<NearSettings.Mode> NEAR_CACHE = declare(
                     "near-cache",
                     SettingType.oneOf(NearSettings.Mode.class, List.of(NearSettings.Mode.values())),
-                    NearSettings.Mode.OFF, USUAL).preset(SHARED, NearSettings.Mode.COHERENT)
+                    NearSettings.Mode.OFF,
+                    USUAL)
+            .preset(SHARED, NearSettings.Mode.COHERENT)
             .help("what `get` may read from the client's memory: nothing (`off`, the default), values that the "
                     + "cluster confirms as unchanged (`validated`: linearizable, saves bytes), values of "
                     + "limited age (`bounded`: saves requests), or values that the cluster recalls before they "
@@ -91,7 +95,8 @@ public final class CacheSetting<T> {
             declare("evictable", FLAG, false, BY_NAME).ifLocal(true).preset(SHARED, false);
 
     /** For local values, 0 stands for {@link ClientKey#NEAR_CACHE_ENTRIES_MAX}. */
-    public static final CacheSetting<Long> MAX_ENTRIES = declare("max-entries", COUNT, 0L, List.of(ONE_CACHE, FRAMEWORK, OLD_CACHE));
+    public static final CacheSetting<Long> MAX_ENTRIES =
+            declare("max-entries", COUNT, 0L, List.of(ONE_CACHE, FRAMEWORK, OLD_CACHE));
 
     public static final CacheSetting<Long> MAX_SIZE = declare("max-size", BYTES, 0L, BY_NAME);
 

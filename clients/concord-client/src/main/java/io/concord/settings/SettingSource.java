@@ -12,8 +12,8 @@ public enum SettingSource {
     FRAMEWORK,
     /** The keys directly below {@code concord.client}. */
     ALL_CACHES,
-/** Spring Boot's properties for Redis or Caffeine. They count only with a preset, for the caches that Spring creates. */
- OLD_CACHE;
+    /** Spring Boot's properties for Redis or Caffeine. They count only with a preset, for the caches that Spring creates. */
+    OLD_CACHE;
 
     /** The order for new settings. The first source wins. */
     static final List<SettingSource> USUAL = List.of(ONE_CACHE, FRAMEWORK, ALL_CACHES);

@@ -185,7 +185,9 @@ final class SettingSources {
     }
 
     Optional<Found> ofOldCache(CacheSetting<?> setting) {
-        var parts = properties.getProperty(CacheOptions.FROM_OLD_CACHE + setting, "").split(" ", 2);
+        var parts = properties
+                .getProperty(CacheOptions.FROM_OLD_CACHE + setting, "")
+                .split(" ", 2);
         return parts.length == 2 ? found(parts[1], "property " + parts[0]) : Optional.empty();
     }
 

@@ -59,7 +59,8 @@ class CacheOptionsTest {
                 .formatted(
                         setting,
                         text.apply(setting.standard(false)) + ifLocal,
-                        setting.inPreset(CacheSetting.LOCAL).map(text).orElse(""), setting.inPreset(CacheSetting.SHARED).map(text).orElse(""),
+                        setting.inPreset(CacheSetting.LOCAL).map(text).orElse(""),
+                        setting.inPreset(CacheSetting.SHARED).map(text).orElse(""),
                         sources.collect(Collectors.joining(", ")));
     }
 

@@ -9,9 +9,9 @@ import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import javax.cache.Cache;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.logging.Logger;
+import javax.cache.Cache;
 import javax.cache.annotation.CacheKey;
 import javax.cache.annotation.CachePut;
 import javax.cache.annotation.CacheRemove;
@@ -202,7 +202,11 @@ class LocalValuesTest {
             assertThat(rules.get(7, "new")).isEqualTo("put");
             there.rules.remove(7);
             assertThat(rules.get(7, "new")).isEqualTo("new");
-            there.rules.unwrap(ConcordCache.class).removeAllAsync().toCompletableFuture().join();
+            there.rules
+                    .unwrap(ConcordCache.class)
+                    .removeAllAsync()
+                    .toCompletableFuture()
+                    .join();
             assertThat(rules.get(7, "newest")).isEqualTo("newest");
         }
     }

@@ -1,7 +1,5 @@
 package io.concord.cache.internal;
 
-import javax.cache.Cache;
-import javax.cache.configuration.Configuration;
 import io.concord.settings.CacheOptions;
 import io.concord.settings.CacheSetting;
 import io.concord.settings.SettingLayer;
@@ -10,6 +8,8 @@ import io.concord.settings.SettingType;
 import java.time.Duration;
 import java.util.Map;
 import java.util.stream.Collectors;
+import javax.cache.Cache;
+import javax.cache.configuration.Configuration;
 
 /** Passes settings by name from a framework to the client, so that a new setting needs no change of an adapter. Caches unwrap to it. */
 public interface FrameworkSettings {
@@ -31,7 +31,8 @@ public interface FrameworkSettings {
         void checkDefaults(Map<String, String> settings);
 
         /** Creates a cache that knows the settings from its beginning, as its near cache needs. */
-        Cache<Object, Object> createCache(String name, Configuration<Object, Object> configuration, Map<String, String> settings);
+        Cache<Object, Object> createCache(
+                String name, Configuration<Object, Object> configuration, Map<String, String> settings);
     }
 
     void accept(Map<String, String> settings);

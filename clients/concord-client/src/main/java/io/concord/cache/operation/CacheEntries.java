@@ -1,9 +1,8 @@
 package io.concord.cache.operation;
 
-import java.util.Set;
-import io.concord.cache.setup.CacheSetup;
 import io.concord.cache.internal.DirectMisses;
 import io.concord.cache.near.LocalCopies;
+import io.concord.cache.setup.CacheSetup;
 import io.concord.cache.setup.ExpiryRules;
 import io.concord.cache.statistics.CacheStatistics;
 import io.concord.cache.store.Caller;
@@ -14,6 +13,7 @@ import io.concord.core.model.Tags;
 import io.concord.core.protocol.client.CacheCounts.Count;
 import java.lang.reflect.Type;
 import java.time.Duration;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongFunction;

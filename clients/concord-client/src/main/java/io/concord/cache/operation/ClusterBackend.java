@@ -1,10 +1,10 @@
 package io.concord.cache.operation;
 
-import io.concord.cache.store.Retention;
 import io.concord.cache.near.LocalCopies;
 import io.concord.cache.statistics.CacheActivity;
 import io.concord.cache.store.Backend;
 import io.concord.cache.store.Caller;
+import io.concord.cache.store.Retention;
 import io.concord.cache.store.Scope;
 import io.concord.core.model.CacheKeys;
 import io.concord.core.model.Key;
@@ -36,15 +36,15 @@ public final class ClusterBackend implements Backend {
     private final Stamps stamps;
     private final RowRequests requests;
     private final Retention retention;
- private final LoadedEntries loaded;
+    private final LoadedEntries loaded;
 
     /** Types that even a new result did not fit, after an unchecked cast. Checking them would make every call a miss. */
     private final Set<Type> unreliable = ConcurrentHashMap.newKeySet();
 
     public ClusterBackend(
             ConcordCache<?, ?> cache, Integration integration, String prefix, Stamps stamps, Retention retention) {
- this.retention = retention;
- this.loaded = new LoadedEntries(integration.entries(), integration.steps());
+        this.retention = retention;
+        this.loaded = new LoadedEntries(integration.entries(), integration.steps());
         this.stamps = stamps;
         this.cache = cache;
         this.integration = integration;

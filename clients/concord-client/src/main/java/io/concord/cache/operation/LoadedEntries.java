@@ -1,23 +1,23 @@
 package io.concord.cache.operation;
 
-import io.concord.core.model.Key;
-import io.concord.core.operation.DataOperation;
-import io.concord.core.model.Limits;
-import java.util.Set;
-import io.concord.core.model.CacheKeys;
-import io.concord.core.protocol.batch.BatchOperation;
-import io.concord.core.model.Precondition;
-import org.jspecify.annotations.Nullable;
 import io.concord.cache.store.Caller;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.CompletionStage;
-import io.concord.core.operation.DataOutcome;
-import java.util.HashSet;
-import io.concord.core.operation.Refusal;
-import io.concord.core.model.KeyRange;
 import io.concord.cache.store.Stages;
+import io.concord.core.model.CacheKeys;
 import io.concord.core.model.Entry;
+import io.concord.core.model.Key;
+import io.concord.core.model.KeyRange;
+import io.concord.core.model.Limits;
+import io.concord.core.model.Precondition;
 import io.concord.core.model.Tag;
+import io.concord.core.operation.DataOperation;
+import io.concord.core.operation.DataOutcome;
+import io.concord.core.operation.Refusal;
+import io.concord.core.protocol.batch.BatchOperation;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Removes the loaded entries of a cache, and spares those that were put. A transaction repeats its evictions at its end, and evicts its
@@ -41,7 +41,8 @@ public final class LoadedEntries {
     /** Returns the tags of a put. */
     static Set<String> marked(Set<String> tags) {
         if (tags.size() == Limits.TAGS_MAX) {
-            throw new IllegalArgumentException("a put has " + tags.size() + " tags, but preset=shared needs one for itself; remove a tag");
+            throw new IllegalArgumentException(
+                    "a put has " + tags.size() + " tags, but preset=shared needs one for itself; remove a tag");
         }
         var all = new HashSet<>(tags);
         all.add(PUT);
@@ -84,11 +85,19 @@ public final class LoadedEntries {
     }
 
     private CompletionStage<Boolean> removeAfter(KeyRange range, @Nullable Key last) {
-        return store.connection().read(new BatchOperation.Scan(store.namespace(), range, last, PAGE_ENTRIES, false, false)).thenCompose(reply -> {
-            var page = (DataOutcome.Listed) reply.outcome();
-            var all = page.entries();
-            return Pipeline.each(all.stream().filter(entry -> CacheKeys.contains(entry.key())).toList(), this::removeIfLoaded)
-                    .thenCompose(done -> page.more() ? removeAfter(range, all.get(all.size() - 1).key()) : Stages.DONE);
-        });
+        return store.connection()
+                .read(new BatchOperation.Scan(store.namespace(), range, last, PAGE_ENTRIES, false, false))
+                .thenCompose(reply -> {
+                    var page = (DataOutcome.Listed) reply.outcome();
+                    var all = page.entries();
+                    return Pipeline.each(
+                                    all.stream()
+                                            .filter(entry -> CacheKeys.contains(entry.key()))
+                                            .toList(),
+                                    this::removeIfLoaded)
+                            .thenCompose(done -> page.more()
+                                    ? removeAfter(range, all.get(all.size() - 1).key())
+                                    : Stages.DONE);
+                });
     }
 }

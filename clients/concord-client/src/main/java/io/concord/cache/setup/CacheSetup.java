@@ -63,7 +63,9 @@ public final class CacheSetup {
     /** The local preset leaves state alone. Concord's region of timestamps keeps no values in an instance, so the preset covers that region. */
     private <T> Optional<SettingValue<T>> ofPreset(CacheSetting<T> setting) {
         return sources.ofPreset(setting)
-                .filter(value -> keepsPuts() || sources.isTimestamps() || !(isState() || sources.name().equals(SESSIONS_OF_SHIRO)));
+                .filter(value -> keepsPuts()
+                        || sources.isTimestamps()
+                        || !(isState() || sources.name().equals(SESSIONS_OF_SHIRO)));
     }
 
     boolean isState() {
@@ -71,11 +73,12 @@ public final class CacheSetup {
     }
 
     /** Returns whether the application has set {@code evictable=false} or the shared preset. */
- public boolean keepsEntries() {
- return keepsPuts() || !sharedLimits
-                .get(EVICTABLE)
-                .or(() -> sources.layer(FRAMEWORK).get(EVICTABLE))
-                .orElse(true);
+    public boolean keepsEntries() {
+        return keepsPuts()
+                || !sharedLimits
+                        .get(EVICTABLE)
+                        .or(() -> sources.layer(FRAMEWORK).get(EVICTABLE))
+                        .orElse(true);
     }
 
     /** Returns whether each put acts at once and stays, as with {@code preset=shared}. */

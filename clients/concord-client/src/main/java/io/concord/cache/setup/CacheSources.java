@@ -1,16 +1,16 @@
 package io.concord.cache.setup;
 
-import static io.concord.settings.CacheSetting.VALUES;
-import static io.concord.settings.CacheSetting.SHARED;
 import static io.concord.settings.CacheSetting.LOCAL;
-import static io.concord.settings.SettingSource.OLD_CACHE;
 import static io.concord.settings.CacheSetting.MAX_ENTRIES;
 import static io.concord.settings.CacheSetting.MAX_SIZE;
 import static io.concord.settings.CacheSetting.PRESET;
+import static io.concord.settings.CacheSetting.SHARED;
 import static io.concord.settings.CacheSetting.TIME_TO_IDLE;
 import static io.concord.settings.CacheSetting.TIME_TO_LIVE;
+import static io.concord.settings.CacheSetting.VALUES;
 import static io.concord.settings.SettingSource.ALL_CACHES;
 import static io.concord.settings.SettingSource.FRAMEWORK;
+import static io.concord.settings.SettingSource.OLD_CACHE;
 import static io.concord.settings.SettingSource.ONE_CACHE;
 
 import io.concord.core.model.FrameworkCaches;
@@ -75,28 +75,38 @@ public record CacheSources(
     /** One line must move a single cache, whatever the defaults say on the place of its values and on their safety. */
     private boolean yieldsToPreset(CacheSetting<?> setting, SettingValue<?> value) {
         if (setting == VALUES) {
-            return chosen(PRESET).filter(preset -> VALUES.inPreset(preset.value()).isPresent() && value.isBroaderThan(preset)).isPresent();
+            return chosen(PRESET)
+                    .filter(preset -> VALUES.inPreset(preset.value()).isPresent() && value.isBroaderThan(preset))
+                    .isPresent();
         }
-        return setting.inPreset(SHARED).isPresent() && sharedPreset().filter(value::isBroaderThan).isPresent();
+        return setting.inPreset(SHARED).isPresent()
+                && sharedPreset().filter(value::isBroaderThan).isPresent();
     }
 
     /** Returns {@code preset=shared} if it applies. Hibernate's timestamps and Open Liberty's sessions keep their rules. */
     Optional<SettingValue<String>> sharedPreset() {
-        return chosen(PRESET).filter(preset -> preset.value().equals(SHARED)
-                && (!isIrreplaceable() || name.equals("default"))
-                && chosen(VALUES).filter(place -> place.value().equals(LOCAL)).isEmpty());
+        return chosen(PRESET)
+                .filter(preset -> preset.value().equals(SHARED)
+                        && (!isIrreplaceable() || name.equals("default"))
+                        && chosen(VALUES)
+                                .filter(place -> place.value().equals(LOCAL))
+                                .isEmpty());
     }
 
     public <T> Optional<SettingValue<T>> ofPreset(CacheSetting<T> setting) {
         return chosen(PRESET)
-                .filter(preset -> !preset.value().equals(SHARED) || setting == VALUES || sharedPreset().isPresent())
+                .filter(preset -> !preset.value().equals(SHARED)
+                        || setting == VALUES
+                        || sharedPreset().isPresent())
                 .flatMap(preset -> setting.inPreset(preset.value()).map(preset::implying));
     }
 
     /** Adds the settings with which Spring creates a cache. */
     public CacheSources createdByFramework(SettingLayer settings) {
         var own = with(FRAMEWORK, none -> settings);
-        return own.ofPreset(VALUES).isPresent() && !isIrreplaceable() ? own.with(OLD_CACHE, none -> client.ofOldCache()) : own;
+        return own.ofPreset(VALUES).isPresent() && !isIrreplaceable()
+                ? own.with(OLD_CACHE, none -> client.ofOldCache())
+                : own;
     }
 
     boolean hasExpiry(SettingSource source) {

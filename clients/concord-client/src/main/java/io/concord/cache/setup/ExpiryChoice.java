@@ -1,10 +1,10 @@
 package io.concord.cache.setup;
 
-import static io.concord.settings.SettingSource.OLD_CACHE;
 import static io.concord.settings.CacheSetting.TIME_TO_IDLE;
 import static io.concord.settings.CacheSetting.TIME_TO_LIVE;
 import static io.concord.settings.SettingSource.CREATOR;
 import static io.concord.settings.SettingSource.FRAMEWORK;
+import static io.concord.settings.SettingSource.OLD_CACHE;
 import static io.concord.settings.SettingSource.ONE_CACHE;
 import static io.concord.settings.SettingType.NEVER;
 
@@ -78,7 +78,11 @@ record ExpiryChoice(
     private Optional<SettingValue<Duration>> weakerTimeToLive(CacheSources sources) {
         return source == null
                 ? Optional.empty()
-                : Stream.of(sources.layer(ONE_CACHE), sources.layer(FRAMEWORK), sources.ofStarter(), sources.layer(OLD_CACHE))
+                : Stream.of(
+                                sources.layer(ONE_CACHE),
+                                sources.layer(FRAMEWORK),
+                                sources.ofStarter(),
+                                sources.layer(OLD_CACHE))
                         .flatMap(layer -> layer.find(TIME_TO_LIVE).stream())
                         .findFirst();
     }

@@ -1,6 +1,5 @@
 package io.concord.cache.setup;
 
-import static io.concord.settings.SettingSource.OLD_CACHE;
 import static io.concord.settings.CacheSetting.CONTENTS;
 import static io.concord.settings.CacheSetting.EVICTABLE;
 import static io.concord.settings.CacheSetting.LOCAL;
@@ -15,6 +14,7 @@ import static io.concord.settings.CacheSetting.TIME_TO_LIVE;
 import static io.concord.settings.CacheSetting.VALUES;
 import static io.concord.settings.SettingSource.CREATOR;
 import static io.concord.settings.SettingSource.FRAMEWORK;
+import static io.concord.settings.SettingSource.OLD_CACHE;
 import static io.concord.settings.SettingSource.ONE_CACHE;
 
 import io.concord.core.protocol.client.InstanceReport.Setting;
@@ -125,10 +125,14 @@ public final class SetupResolver {
 
     /** Notes that the cache is a region of Hibernate. Its entries are copies of rows, so the shared preset chooses only their place. */
     public void noteRegion() {
-        sources().sharedPreset().ifPresent(preset -> change(sources -> sources.with(ONE_CACHE, layer -> layer.with(PRESET, preset.implying("none"))
-                .with(VALUES, shared.find(VALUES))
-                .with(NEAR_CACHE, shared.find(NEAR_CACHE))
-                .with(EVICTABLE, sources.chosen(EVICTABLE).orElse(preset.implying(true))))));
+        sources()
+                .sharedPreset()
+                .ifPresent(preset -> change(sources -> sources.with(
+                        ONE_CACHE,
+                        layer -> layer.with(PRESET, preset.implying("none"))
+                                .with(VALUES, shared.find(VALUES))
+                                .with(NEAR_CACHE, shared.find(NEAR_CACHE))
+                                .with(EVICTABLE, sources.chosen(EVICTABLE).orElse(preset.implying(true))))));
     }
 
     /** Adds a framework's choices, for adapters that make none. */
@@ -149,7 +153,8 @@ public final class SetupResolver {
      */
     public void checkExpiry() {
         if (hasBothTimes()
-                && shared.expiryChoice.source() != CREATOR && shared.expiryChoice.source() != OLD_CACHE
+                && shared.expiryChoice.source() != CREATOR
+                && shared.expiryChoice.source() != OLD_CACHE
                 && !isLocal()
                 && !sources().client().isLocalByDefault()) {
             throw new InvalidSettingsException(
@@ -167,7 +172,9 @@ public final class SetupResolver {
                 warn(key(time) + " has no effect: the cache was created with an expiry policy");
             }
         }
-        if (sources().chosen(NEAR_CACHE).isPresent() && shared.get(NEAR_CACHE) != NearSettings.Mode.OFF && !shared.expiry().ignoresReads()) {
+        if (sources().chosen(NEAR_CACHE).isPresent()
+                && shared.get(NEAR_CACHE) != NearSettings.Mode.OFF
+                && !shared.expiry().ignoresReads()) {
             ignored("near-cache", "with a time to idle or a custom expiry policy, each read goes to the cluster");
         }
     }
@@ -180,7 +187,8 @@ public final class SetupResolver {
     public boolean lacksChoice() {
         return sources().chosen(PRESET).isEmpty()
                 && sources().chosen(VALUES).isEmpty()
-                && sources().client().ofAnyCache(VALUES).isEmpty() && sources().client().ofAnyCache(PRESET).isEmpty()
+                && sources().client().ofAnyCache(VALUES).isEmpty()
+                && sources().client().ofAnyCache(PRESET).isEmpty()
                 && shared.get(NEAR_CACHE) == NearSettings.Mode.OFF
                 && !isLocal()
                 && !shared.isState();

@@ -1,10 +1,10 @@
 package io.concord.cache.setup;
 
-import static io.concord.settings.SettingSource.OLD_CACHE;
 import static io.concord.settings.CacheSetting.EVICTABLE;
 import static io.concord.settings.CacheSetting.MAX_ENTRIES;
 import static io.concord.settings.CacheSetting.MAX_SIZE;
 import static io.concord.settings.SettingSource.FRAMEWORK;
+import static io.concord.settings.SettingSource.OLD_CACHE;
 import static io.concord.settings.SettingSource.ONE_CACHE;
 import static io.concord.settings.SettingValue.DEFAULT;
 
@@ -20,9 +20,11 @@ import java.util.stream.Stream;
 
 /** Resolves {@code evictable}, {@code max-entries} and {@code max-size}, which depend on each other. */
 final class SizeChoice {
-    private static final SettingLayer NO_LIMITS = SettingLayer.EMPTY.with(MAX_ENTRIES, new SettingValue<>(0L, DEFAULT)).with(MAX_SIZE, new SettingValue<>(0L, DEFAULT));
+    private static final SettingLayer NO_LIMITS = SettingLayer.EMPTY
+            .with(MAX_ENTRIES, new SettingValue<>(0L, DEFAULT))
+            .with(MAX_SIZE, new SettingValue<>(0L, DEFAULT));
 
- private SizeChoice() {}
+    private SizeChoice() {}
 
     /** A setting that the result lacks stays as it is in the cluster. */
     static SettingLayer ofSharedValues(CacheSources sources) {
@@ -60,9 +62,15 @@ final class SizeChoice {
         if (sources.isIrreplaceable()) {
             return own;
         }
-        var all = limitsOf(sources.layer(OLD_CACHE)).with(limitsOf(sources.layer(FRAMEWORK))).with(own);
+        var all = limitsOf(sources.layer(OLD_CACHE))
+                .with(limitsOf(sources.layer(FRAMEWORK)))
+                .with(own);
         // With the shared preset, no limit implies evictable, and the cluster forgets the limits of earlier starts.
-        return sources.ofPreset(EVICTABLE).map(ofPreset -> NO_LIMITS.with(all).with(EVICTABLE, sources.chosen(EVICTABLE).orElse(ofPreset))).orElse(all);
+        return sources.ofPreset(EVICTABLE)
+                .map(ofPreset -> NO_LIMITS
+                        .with(all)
+                        .with(EVICTABLE, sources.chosen(EVICTABLE).orElse(ofPreset)))
+                .orElse(all);
     }
 
     /** A limit makes a cache evictable, unless the same source says otherwise. */

@@ -1,11 +1,11 @@
 package io.concord.cache.shared;
 
-import io.concord.cache.operation.LoadedEntries;
 import io.concord.cache.operation.CacheEntries;
 import io.concord.cache.operation.ClusterBackend;
 import io.concord.cache.operation.Content;
 import io.concord.cache.operation.EntryState;
 import io.concord.cache.operation.EntryStore;
+import io.concord.cache.operation.LoadedEntries;
 import io.concord.cache.operation.OperationResult;
 import io.concord.cache.operation.Step;
 import io.concord.cache.operation.WriteResult;
@@ -74,8 +74,16 @@ public record SharedSlot(
         if (!cluster.keepsPuts()) {
             return EntrySlot.super.readPut();
         }
-        return lenient().readEncoded(name).thenApplyAsync(found -> new ReadResult(
-                found.entry().filter(LoadedEntries::isPut).map(put -> typed().decoded(name, put.value())).orElse(null), LoadOwner.UNDECIDED), caller);
+        return lenient()
+                .readEncoded(name)
+                .thenApplyAsync(
+                        found -> new ReadResult(
+                                found.entry()
+                                        .filter(LoadedEntries::isPut)
+                                        .map(put -> typed().decoded(name, put.value()))
+                                        .orElse(null),
+                                LoadOwner.UNDECIDED),
+                        caller);
     }
 
     /** The claim is the only request, unless a read does more than ask the cluster. */

@@ -1,7 +1,7 @@
 package io.concord.jcache.hibernate;
 
-import io.concord.cache.setup.SetupResolver;
 import io.concord.cache.internal.OutageSource;
+import io.concord.cache.setup.SetupResolver;
 import io.concord.jcache.api.ConcordCache;
 import io.concord.jcache.api.ConcordCaches;
 import io.concord.jcache.api.Eviction;
@@ -144,7 +144,7 @@ public class ConcordRegionFactory extends JCacheRegionFactory {
     private RegionCache open(StorageAccess ofJCache, Supplier<UUID> label, boolean evictable) {
         var cache = (ConcordCache<?, ?>) ((JCacheAccessImpl) ofJCache).getUnderlyingCache();
         cache.unwrap(SetupResolver.class).noteRegion();
- cache.useForResults(Eviction.UNSET, evictable);
+        cache.useForResults(Eviction.UNSET, evictable);
         var region = new RegionCache(cache, outage(), label);
         if (region.local() != null && hasListeners(cache)) {
             throw new CacheException(CacheListeners.unheard(cache.getName()));

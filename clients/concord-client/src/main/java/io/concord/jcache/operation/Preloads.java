@@ -1,11 +1,11 @@
 package io.concord.jcache.operation;
 
-import io.concord.core.model.Tags;
 import io.concord.cache.operation.EntryState;
 import io.concord.cache.operation.OperationResult;
 import io.concord.cache.operation.Pipeline;
 import io.concord.cache.operation.Step;
 import io.concord.core.model.Precondition;
+import io.concord.core.model.Tags;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -102,7 +102,13 @@ public record Preloads<K, V>(Call<K, V> call) {
                 .expiry()
                 .forCreation()
                 .map(expiry -> call.access()
-                        .fill(name, new Step.Fill(call.wiring().entries().encoded(name, key, value, Tags.NONE, null), expiry, stamp), miss.unchanged())
+                        .fill(
+                                name,
+                                new Step.Fill(
+                                        call.wiring().entries().encoded(name, key, value, Tags.NONE, null),
+                                        expiry,
+                                        stamp),
+                                miss.unchanged())
                         .thenApply(written -> written.as(true)))
                 .orElseGet(() -> CompletableFuture.completedFuture(OperationResult.unchanged(true)));
     }

@@ -69,7 +69,8 @@ class LocalPresetTest {
         assertThat(books.ofSharedValues().eviction().evictable()).contains(true);
     }
 
-    @Test void hibernates_timestamps_are_not_stored_by_reference_and_never_expire() {
+    @Test
+    void hibernates_timestamps_are_not_stored_by_reference_and_never_expire() {
         var timestamps = cache("default-update-timestamps-region", "preset=local");
 
         assertThat(timestamps.storesByReference()).isFalse();

@@ -1,12 +1,12 @@
 package io.concord.jcache.foreign;
 
-import io.concord.jcache.api.ConcordCache;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.ehcache.jsr107.Eh107Configuration.fromEhcacheCacheConfiguration;
 
 import com.github.benmanes.caffeine.jcache.configuration.CaffeineConfiguration;
 import com.hazelcast.config.CacheConfig;
+import io.concord.jcache.api.ConcordCache;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -116,7 +116,8 @@ class ForeignObjectTest extends OpeningFixture {
 
         var cache = local(caffeine);
 
-        assertThat(((ConcordCache<?, ?>) cache).effectiveSettings().toString()).contains("time-to-live=2h", "time-to-idle=1h");
+        assertThat(((ConcordCache<?, ?>) cache).effectiveSettings().toString())
+                .contains("time-to-live=2h", "time-to-idle=1h");
         assertExpiresAfterAnHour(cache);
         assertThat(warnings).singleElement().asString().contains("max-size");
     }

@@ -1,6 +1,5 @@
 package io.concord.spring.boot;
 
-import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import io.concord.jcache.api.CachePatterns;
 import io.concord.jcache.api.ConcordCaches;
 import io.concord.spi.Suspendable;
@@ -12,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
@@ -74,10 +74,13 @@ final class JCacheSettings implements BeanPostProcessor, PriorityOrdered, SmartI
 
     private void warnOfOldCache() {
         var old = new OldCache(environment);
-        boolean hasPreset = StarterSettings.in(environment).entrySet().stream().anyMatch(setting -> setting.toString().matches("(?i).*[.]preset=\\s*(local|shared)\\s*"));
+        boolean hasPreset = StarterSettings.in(environment).entrySet().stream()
+                .anyMatch(setting -> setting.toString().matches("(?i).*[.]preset=\\s*(local|shared)\\s*"));
         var adopted = hasPreset ? old.origin.replaceAll("[.-]", "") : "";
         warn(
-                Stream.of("redis", "caffeine").flatMap(other -> settings("spring.cache." + other)).filter(name -> !name.replaceAll("[.-]", "").equals(adopted)),
+                Stream.of("redis", "caffeine")
+                        .flatMap(other -> settings("spring.cache." + other))
+                        .filter(name -> !name.replaceAll("[.-]", "").equals(adopted)),
                 "Concord is the cache manager; use concord.cache");
         if (hasPreset) {
             old.warnOfIgnoredOptions();

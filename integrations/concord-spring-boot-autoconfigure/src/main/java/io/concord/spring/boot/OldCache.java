@@ -1,20 +1,20 @@
 package io.concord.spring.boot;
 
-import java.util.HashMap;
-import org.springframework.core.env.Environment;
-import java.util.stream.Stream;
-import java.util.Optional;
-import java.util.ArrayList;
 import io.concord.cache.internal.FrameworkSettings;
+import io.concord.spring.ConcordCacheManager;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.springframework.util.ClassUtils;
-import java.time.Duration;
-import org.springframework.boot.context.properties.bind.Binder;
+import java.util.Optional;
 import java.util.Properties;
-import io.concord.spring.ConcordCacheManager;
+import java.util.stream.Stream;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.convert.DurationStyle;
+import org.springframework.core.env.Environment;
+import org.springframework.util.ClassUtils;
 
 /** The configuration of the cache that an application has used before: the properties that a preset adopts, and the beans that have no effect now. */
 final class OldCache {
@@ -23,7 +23,8 @@ final class OldCache {
 
     private static final System.Logger LOG = System.getLogger(JCacheSettings.class.getName());
 
-    private static final Map<String, String> OPTIONS = Map.of("expireAfterWrite", "time-to-live", "expireAfterAccess", "time-to-idle", "maximumSize", "max-entries");
+    private static final Map<String, String> OPTIONS = Map.of(
+            "expireAfterWrite", "time-to-live", "expireAfterAccess", "time-to-idle", "maximumSize", "max-entries");
 
     private static final List<String> BEAN_TYPES = Stream.concat(
                     Stream.of(
@@ -32,7 +33,11 @@ final class OldCache {
                             "com.github.benmanes.caffeine.cache.CacheLoader",
                             "org.springframework.data.redis.cache.RedisCacheConfiguration",
                             "javax.cache.configuration.Configuration"),
-                    Stream.of("RedisCacheManagerBuilder", "CouchbaseCacheManagerBuilder", "Cache2kBuilder", "CacheManager")
+                    Stream.of(
+                                    "RedisCacheManagerBuilder",
+                                    "CouchbaseCacheManagerBuilder",
+                                    "Cache2kBuilder",
+                                    "CacheManager")
                             .flatMap(subject -> Stream.of("cache.autoconfigure.", "autoconfigure.cache.")
                                     .map(folder -> "org.springframework.boot." + folder + subject + "Customizer")))
             .toList();
@@ -48,7 +53,9 @@ final class OldCache {
         var binder = Binder.get(environment);
         var spec = binder.bind(CAFFEINE_SPEC, String.class).orElseGet(() -> "");
         var time = binder.bind(REDIS_TIME, String.class).orElseGet(() -> "");
-        boolean isLocal = binder.bind(ConcordCacheProperties.PREFIX + ".preset", String.class).orElseGet(() -> "").equalsIgnoreCase("local");
+        boolean isLocal = binder.bind(ConcordCacheProperties.PREFIX + ".preset", String.class)
+                .orElseGet(() -> "")
+                .equalsIgnoreCase("local");
         if (!spec.isBlank() && (isLocal || time.isBlank())) {
             Stream.of(spec.split(",", -1)).map(String::strip).forEach(this::adoptOption);
             origin = CAFFEINE_SPEC;
@@ -86,28 +93,41 @@ final class OldCache {
     }
 
     void warnOfIgnoredOptions() {
-        ignoredOptions.forEach(option -> LOG.log(System.Logger.Level.WARNING,
-                option + " in " + origin + " has no effect, because Concord adopts only the expiry and a positive maximumSize"));
+        ignoredOptions.forEach(option -> LOG.log(
+                System.Logger.Level.WARNING,
+                option + " in " + origin
+                        + " has no effect, because Concord adopts only the expiry and a positive maximumSize"));
     }
 
     /** A bean that another bean uses may still serve a cache of the application. */
     static void warnOfBeans(ConfigurableListableBeanFactory beans) {
         var loader = beans.getBeanClassLoader();
-        BEAN_TYPES.stream().filter(name -> ClassUtils.isPresent(name, loader)).map(name -> ClassUtils.resolveClassName(name, loader)).forEach(type -> {
-            for (var bean : beans.getBeanNamesForType(type, false, false)) {
-                if (beans.getDependentBeans(bean).length == 0 && !customizesConcord(beans, bean, type)) {
-                    LOG.log(System.Logger.Level.WARNING, "The bean '" + bean + "' (" + type.getSimpleName() + ") has no effect on Spring's caches, because Concord is the cache manager."
-                            + " Move its times and sizes to concord.cache.defaults or concord.cache.caches.NAME");
-                }
-            }
-        });
+        BEAN_TYPES.stream()
+                .filter(name -> ClassUtils.isPresent(name, loader))
+                .map(name -> ClassUtils.resolveClassName(name, loader))
+                .forEach(type -> {
+                    for (var bean : beans.getBeanNamesForType(type, false, false)) {
+                        if (beans.getDependentBeans(bean).length == 0 && !customizesConcord(beans, bean, type)) {
+                            LOG.log(
+                                    System.Logger.Level.WARNING,
+                                    "The bean '" + bean + "' (" + type.getSimpleName()
+                                            + ") has no effect on Spring's caches, because Concord is the cache manager."
+                                            + " Move its times and sizes to concord.cache.defaults or concord.cache.caches.NAME");
+                        }
+                    }
+                });
     }
 
     private static boolean customizesConcord(ConfigurableListableBeanFactory beans, String bean, Class<?> type) {
         if (!type.getSimpleName().equals("CacheManagerCustomizer")) {
             return false;
         }
-        var manager = beans.containsBeanDefinition(bean) ? beans.getMergedBeanDefinition(bean).getResolvableType().as(type).resolveGeneric(0) : null;
+        var manager = beans.containsBeanDefinition(bean)
+                ? beans.getMergedBeanDefinition(bean)
+                        .getResolvableType()
+                        .as(type)
+                        .resolveGeneric(0)
+                : null;
         return manager == null || manager.isAssignableFrom(ConcordCacheManager.class);
     }
 }

@@ -43,7 +43,7 @@ final class StarterSettings {
             starter.add(PREFIX, "enable-statistics", "false");
         }
         starter.addDefaults(binder);
- new OldCache(environment).addTo(starter.settings);
+        new OldCache(environment).addTo(starter.settings);
         binder.bind(PREFIX + ".caches", CACHES)
                 .orElseGet(Map::of)
                 .forEach((cache, texts) -> texts.forEach((written, text) ->

@@ -46,12 +46,12 @@ class EffectiveSettingsTest {
         "cache.caches.books.share-values=yes, share-values, true (concord.cache.caches.books.share-values)",
         "cache.defaults.max-entries=5 cache.caches.books.max-entries=0, max-entries, 10000 (default)",
         "cache.caches.b*.preset=shared cache.defaults.values=local, values, shared (concord.cache.caches.b*.preset)",
- "cache.caches.books.preset=shared cache.defaults.on-unavailable=miss, on-unavailable, fail (concord.cache.caches.books.preset)",
- "cache.caches.books.preset=shared cache.defaults.max-entries=5, evictable, false (concord.cache.caches.books.preset)",
- "cache.preset=shared cache.defaults.evictable=true, evictable, true (concord.cache.defaults.evictable)",
- "cache.preset=shared cache.caches.books.values=local, on-unavailable, miss (default)",
- "cache.preset=shared client.caches.books.preset=local, time-to-live, 1h (concord.client.caches.books.preset)",
- "cache.defaults.max-size=1KB, max-size, 1024 (concord.cache.defaults.max-size)"
+        "cache.caches.books.preset=shared cache.defaults.on-unavailable=miss, on-unavailable, fail (concord.cache.caches.books.preset)",
+        "cache.caches.books.preset=shared cache.defaults.max-entries=5, evictable, false (concord.cache.caches.books.preset)",
+        "cache.preset=shared cache.defaults.evictable=true, evictable, true (concord.cache.defaults.evictable)",
+        "cache.preset=shared cache.caches.books.values=local, on-unavailable, miss (default)",
+        "cache.preset=shared client.caches.books.preset=local, time-to-live, 1h (concord.client.caches.books.preset)",
+        "cache.defaults.max-size=1KB, max-size, 1024 (concord.cache.defaults.max-size)"
     })
     void a_cache_tells_each_value_with_its_origin(String settings, String name, String expected) {
         application(settings)
@@ -60,20 +60,25 @@ class EffectiveSettingsTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {
-        "cache.preset=shared | redis.time-to-live=1000 | time-to-live | 1s (spring.cache.redis.time-to-live)",
-        "cache.preset=local | redis.time-to-live=0 | time-to-live | never (spring.cache.redis.time-to-live)",
-        "cache.preset=local | caffeine.spec=maximumSize=500, expireAfterAccess=60s | time-to-idle | 1m (spring.cache.caffeine.spec)",
-        "cache.preset=shared | caffeine.spec=recordStats,maximumSize=500 | max-entries | 500 (spring.cache.caffeine.spec)",
-        "client.caches.*.time-to-live=5m | caffeine.spec=expireAfterWrite=PT1S | time-to-live | 5m (concord.client.caches.*.time-to-live)",
-        "cache.preset=none | redis.time-to-live=1s | time-to-live | never (default)"
-    })
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "cache.preset=shared | redis.time-to-live=1000 | time-to-live | 1s (spring.cache.redis.time-to-live)",
+                "cache.preset=local | redis.time-to-live=0 | time-to-live | never (spring.cache.redis.time-to-live)",
+                "cache.preset=local | caffeine.spec=maximumSize=500, expireAfterAccess=60s | time-to-idle | 1m (spring.cache.caffeine.spec)",
+                "cache.preset=shared | caffeine.spec=recordStats,maximumSize=500 | max-entries | 500 (spring.cache.caffeine.spec)",
+                "client.caches.*.time-to-live=5m | caffeine.spec=expireAfterWrite=PT1S | time-to-live | 5m (concord.client.caches.*.time-to-live)",
+                "cache.preset=none | redis.time-to-live=1s | time-to-live | never (default)"
+            })
     void a_preset_adopts_the_settings_of_the_old_cache(String own, String old, String name, String expected) {
-        application(own).withPropertyValues("spring.cache." + old)
-                .run(context -> assertThat(books(context).getEffectiveSettings().get(name)).hasToString(expected));
+        application(own)
+                .withPropertyValues("spring.cache." + old)
+                .run(context -> assertThat(books(context).getEffectiveSettings().get(name))
+                        .hasToString(expected));
     }
 
-    @Test void the_settings_of_a_cache_include_the_preset() {
+    @Test
+    void the_settings_of_a_cache_include_the_preset() {
         application("cache.caches.books.time-to-idle=5m").run(context -> {
             var settings = books(context).getSettings();
 

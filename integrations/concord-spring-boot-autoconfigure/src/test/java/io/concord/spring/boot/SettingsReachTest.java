@@ -120,8 +120,8 @@ class SettingsReachTest {
         "simple, concord.cache.defaults.time-to-live=1h, time-to-live",
         "'', spring.jpa.properties.concord.client.values=local, jpa.properties.concord.client.values",
         "'', spring.cache.redis.time-to-live=1h, redis.time-to-live",
- "'', concord.cache.preset=shared spring.cache.redis.time-to-live=1h spring.cache.redis.key-prefix=a, redis.key-prefix",
- "'', concord.cache.caches.pages.preset=local spring.cache.caffeine.spec=weakKeys, weakKeys in spring.cache.caffeine.spec",
+        "'', concord.cache.preset=shared spring.cache.redis.time-to-live=1h spring.cache.redis.key-prefix=a, redis.key-prefix",
+        "'', concord.cache.caches.pages.preset=local spring.cache.caffeine.spec=weakKeys, weakKeys in spring.cache.caffeine.spec",
         "'', concord.cache.defaults.time-to-live=1h concord.client.caches.books.time-to-live=1m, time-to-idle",
         "'', concord.cache.defaults.time-to-idle=1h concord.client.near-cache=validated, near-cache"
     })
@@ -152,10 +152,15 @@ class SettingsReachTest {
     void the_log_names_a_bean_of_the_old_cache() {
         application("", "concord.cache.preset=local")
                 .withBean("briefly", MutableConfiguration.class, MutableConfiguration::new)
-                .run(context -> assertThat(log).filteredOn(line -> line.contains("no effect")).singleElement().asString().contains("WARNING", "'briefly'"));
+                .run(context -> assertThat(log)
+                        .filteredOn(line -> line.contains("no effect"))
+                        .singleElement()
+                        .asString()
+                        .contains("WARNING", "'briefly'"));
     }
 
-    @Test void hibernate_gets_the_starters_manager_unless_it_names_another_provider() {
+    @Test
+    void hibernate_gets_the_starters_manager_unless_it_names_another_provider() {
         application("", "concord.cache.defaults.time-to-live=1h").run(context -> {
             var plain = new HashMap<String, Object>(Map.of("hibernate.cache.region.factory_class", "jcache"));
             var other = new HashMap<>(plain);
