@@ -8,6 +8,7 @@ import io.concord.core.state.Subscriptions;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -35,6 +36,8 @@ final class OpenAnnouncements {
 
     private static final int SLOTS_MAX = Subscriptions.SLOTS_MAX / 2;
 
+    private static final int ENDED_MAX = 8_192;
+
     private record Id(Writer writer, long announcement) {}
 
     private record Open(Id id, Notice notice, long number, long sinceMillis) {
@@ -59,6 +62,9 @@ final class OpenAnnouncements {
     /** The announcements that keep instances from storing keys. */
     private final Map<Id, Open> blocking = new LinkedHashMap<>();
 
+    /** The last announcements that their writers have ended. A member that was paused can still forward a copy of one. */
+    private final Set<Id> recentlyEnded = new LinkedHashSet<>();
+
     private int size;
 
     private static int sizeOf(Notice notice) {
@@ -78,7 +84,10 @@ final class OpenAnnouncements {
     }
 
     void add(Writer writer, Notice notice, long number, long nowMillis) {
-        end(writer, notice.announcement());
+        if (recentlyEnded.contains(new Id(writer, notice.announcement()))) {
+            return;
+        }
+        remove(writer, notice.announcement());
         var added = new Open(new Id(writer, notice.announcement()), notice, number, nowMillis);
         var own = byWriter.computeIfAbsent(writer, first -> new Own());
         own.heardMillis = nowMillis;
@@ -95,6 +104,13 @@ final class OpenAnnouncements {
 
     /** Returns the keys that were announced; none if the announcement is not open. */
     List<Notice.Part> end(Writer writer, long announcement) {
+        if (recentlyEnded.add(new Id(writer, announcement)) && recentlyEnded.size() > ENDED_MAX) {
+            recentlyEnded.remove(recentlyEnded.iterator().next());
+        }
+        return remove(writer, announcement);
+    }
+
+    private List<Notice.Part> remove(Writer writer, long announcement) {
         var own = byWriter.get(writer);
         var ended = own == null ? null : own.open.remove(announcement);
         if (own == null || ended == null) {
@@ -150,7 +166,7 @@ final class OpenAnnouncements {
                 own.evictedAfterMillis = silentMillis;
             }
         });
-        expired.forEach(id -> end(id.writer(), id.announcement()));
+        expired.forEach(id -> remove(id.writer(), id.announcement()));
         return parts;
     }
 

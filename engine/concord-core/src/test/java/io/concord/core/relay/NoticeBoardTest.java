@@ -172,6 +172,16 @@ class NoticeBoardTest {
     }
 
     @Test
+    void a_copy_of_an_announcement_that_arrives_after_its_end_blocks_no_key() {
+        writer.post(new Notice(5, OF_TEA, List.of()));
+        board.post(writer.request(List.of(), List.of(5L)), Samples.ALICE, now, WAIT_MILLIS);
+
+        writer.post(new Notice(5, OF_TEA, List.of()));
+
+        assertThat(reader.readCache().open().isEmpty()).isTrue();
+    }
+
+    @Test
     void a_returned_writer_gets_a_lease_when_its_keys_are_blocked_again() {
         writer.post(new Notice(5, OF_TEA, List.of()));
         run(3_000);
