@@ -64,15 +64,18 @@ final class Fleet implements AutoCloseable {
         var calls = Files.createFile(files.resolve(logs.size() + ".txt"));
         logs.add(new VersionLog(calls));
         var endpoints = members.stream().map(URI::toString).collect(Collectors.joining(","));
+        var command = OtherJvm.command(
+                classPath,
+                FleetApplication.class,
+                databaseUrl,
+                settings.stream().map(OnUnavailable::name).collect(Collectors.joining(",")),
+                Long.toString(random.nextLong()),
+                calls.toString());
+        // Up to 17 instances share this heap. A smaller one stops them all for collections, which then count as their
+        // waits.
+        command.add(command.indexOf("-cp"), "-Xmx768m");
         return OtherJvm.start(
-                OtherJvm.command(
-                        classPath,
-                        FleetApplication.class,
-                        databaseUrl,
-                        settings.stream().map(OnUnavailable::name).collect(Collectors.joining(",")),
-                        Long.toString(random.nextLong()),
-                        calls.toString()),
-                Map.of("CONCORD_ENDPOINTS", endpoints, "CONCORD_TOKEN", host.token(TokenGroup.WRITER)));
+                command, Map.of("CONCORD_ENDPOINTS", endpoints, "CONCORD_TOKEN", host.token(TokenGroup.WRITER)));
     }
 
     void tellHealthy(Command command) throws IOException {
