@@ -1,6 +1,7 @@
 package io.concord.jcache.local;
 
 import io.concord.cache.NoValue;
+import io.concord.cache.internal.DirectMisses;
 import io.concord.cache.internal.LocalHits;
 import io.concord.cache.statistics.CacheStatistics;
 import io.concord.jcache.operation.PlainEntry;
@@ -25,10 +26,18 @@ public final class LocalReads<K, V> {
     private final CacheStatistics statistics;
     private final ReadThrough<K, V> loader;
 
+    // A hit reads these, so it saves the way through the cache.
+    private final boolean notesEachHit;
+    private final StateWarnings warnings;
+    private final DirectMisses misses;
+
     public LocalReads(LocalParts<K, V> cache) {
         this.cache = cache;
         this.hits = Objects.requireNonNull(((LocalHits.Source) cache.results).localHits());
         this.statistics = cache.wiring.statistics();
+        this.notesEachHit = cache.putAfterMissIsLoad || !cache.expiry.isStandard();
+        this.warnings = cache.warnings;
+        this.misses = cache.misses;
         this.loader = cache.wiring.loader();
     }
 
@@ -39,10 +48,10 @@ public final class LocalReads<K, V> {
 
     private @Nullable V hit(K key, Object value) {
         statistics.localHit();
-        cache.expiry.accessed(key, value);
-        cache.warnings.hit(key);
-        if (cache.putAfterMissIsLoad || cache.misses.mayBeOvertaken(key)) {
-            cache.misses.hit(key);
+        warnings.hit(key);
+        if (notesEachHit || misses.mayBeOvertaken(key)) {
+            cache.expiry.accessed(key, value);
+            misses.hit(key);
         }
         return cache.typed(value);
     }
