@@ -32,7 +32,8 @@ public record Eviction(Optional<Boolean> evictable, Optional<Long> maxEntries, O
 
     private static void requireLimit(String name, long limit) {
         if (limit < 0) {
-            throw new IllegalArgumentException(name + " is " + limit + "; it must be positive, or 0 for the default");
+            throw new IllegalArgumentException(name + " is " + limit
+                    + "; it must be positive, or 0 for no limit on shared values and the default for local ones");
         }
     }
 }

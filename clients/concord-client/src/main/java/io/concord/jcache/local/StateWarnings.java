@@ -34,7 +34,7 @@ final class StateWarnings {
     StateWarnings(String cache, MapAccess contents) {
         this.contents = contents;
         this.remedy = "If the cache holds state, such as counters, locks or sessions, set concord.client.caches."
-                + cache + ".preset=shared";
+                + cache + ".values=shared, or give it preset=shared";
     }
 
     void hit(Object key) {
