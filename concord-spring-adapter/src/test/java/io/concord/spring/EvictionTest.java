@@ -69,16 +69,18 @@ class EvictionTest {
     void a_full_cache_that_was_evictable_keeps_its_entries_and_leaves_room_for_other_data() {
         var pages = cache("pages", CacheSettings.DEFAULTS);
         IntStream.range(0, 20).forEach(key -> entries(pages).put(key, new byte[50_000]));
-        entries(cache("codes", CacheSettings.DEFAULTS)).put("alice", "1234");
+        // Leaves room for the tag that a put gets with the preset.
+        var code = "1234".repeat(100);
+        entries(cache("codes", CacheSettings.DEFAULTS)).put("alice", code);
         properties.put("concord.client.caches.codes.preset", "shared");
         var codes = cache("codes", CacheSettings.DEFAULTS);
 
         assertThatThrownBy(() -> overfill(codes)).hasMessageContainingAll("storage-full", "90 %");
 
         await().untilAsserted(() -> assertThat(entries(pages)).isEmpty());
-        assertThatThrownBy(() -> entries(codes).put("alice", "a longer code")).hasMessageContaining("90 %");
+        assertThatThrownBy(() -> entries(codes).put("alice", code + code)).hasMessageContaining("90 %");
         assertThat(entries(codes)).hasSize(76);
-        assertThat(entries(codes).replace("alice", "1234", "5678")).isTrue();
+        assertThat(entries(codes).replace("alice", code, "5678")).isTrue();
         assertThat(codes.get("bob", () -> "loaded")).isEqualTo("loaded");
         assertThat(entries(codes).containsKey("bob")).isFalse();
         client().createCache("com.ibm.ws.session.attr.shop", new MutableConfiguration<>())

@@ -9,6 +9,7 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import io.concord.cache.internal.FrameworkSettings;
 import io.concord.settings.ConfigVariables;
 import io.concord.settings.IllegalSettingsException;
 import org.junit.jupiter.api.Test;
@@ -44,6 +45,8 @@ class ArchitectureTest {
                                 "io.concord.spring.boot..")
                         // Applications get this exception from Concord.connect().
                         .or(type(IllegalSettingsException.class))
+                        // The names and types of the settings of caches, which only the client declares.
+                        .or(type(FrameworkSettings.class))
                         // The rule for variables in tests, which the modules for MicroProfile share.
                         .or(type(ConfigVariables.class)))
                 .check(AUTO_CONFIGURATION);
