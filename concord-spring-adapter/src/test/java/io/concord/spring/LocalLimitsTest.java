@@ -47,6 +47,16 @@ class LocalLimitsTest {
     }
 
     @Test
+    void max_size_includes_the_bytes_of_the_entry_itself() {
+        var settings = LocalInstances.LOCAL.withMaxSize(DataSize.ofKilobytes(8));
+        var cache = instances.start(builder -> builder.cacheDefaults(settings)).cache("stock");
+
+        IntStream.range(0, 100).forEach(key -> cache.get(key, () -> 5L));
+
+        assertThat(kept(cache)).isBetween(35L, 45L);
+    }
+
+    @Test
     void a_weigher_replaces_the_estimate_and_one_heavy_value_displaces_nothing() {
         var settings = LocalInstances.LOCAL.withMaxSize(DataSize.ofBytes(20));
         var cache = instances

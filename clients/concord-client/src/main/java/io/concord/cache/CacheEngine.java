@@ -28,6 +28,7 @@ import io.concord.jcache.api.ResultMode;
 import io.concord.jcache.api.ResultPolicy;
 import io.concord.settings.CacheSetting;
 import io.concord.settings.NearSettings;
+import io.concord.settings.SettingType;
 import java.lang.reflect.Type;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -64,16 +65,26 @@ public final class CacheEngine {
 
     /** Returns the entrance for one adapter. */
     public CachedResults results(ResultPolicy policy, Integration integration, NearReads<Object> copies) {
-        return results(policy, integration, copies, settings.ofLocalValues().expiry());
+        var setup = settings.ofLocalValues();
+        return results(
+                policy,
+                integration,
+                copies,
+                new LocalBackend.Times(setup.expiry(), setup.get(CacheSetting.REFRESH_AFTER)));
     }
 
-    /** Returns the entrance for an adapter that may apply the expiry of local values itself. */
+    /** Returns the entrance for an adapter that may apply the expiry of local values itself, and refreshes none. */
     public CachedResults results(
             ResultPolicy policy, Integration integration, NearReads<Object> copies, ExpiryRules expiry) {
+        return results(policy, integration, copies, new LocalBackend.Times(expiry, SettingType.NEVER));
+    }
+
+    private CachedResults results(
+            ResultPolicy policy, Integration integration, NearReads<Object> copies, LocalBackend.Times times) {
         var setup = settings.ofLocalValues();
         var cluster =
                 new ClusterBackend(cache, integration, policy.keyPrefix(), localCaches.stamps(), retentionOf(setup));
-        var local = localEntries(cluster, settings.mode(policy), expiry);
+        var local = localEntries(cluster, settings.mode(policy), times);
         var state = new WriteOrder(
                 local == null ? cluster : local, policy, evictionRetries, waits, EnumSet.allOf(Safeguard.class));
         state.availability.followLease(localCaches::isLeased);
@@ -121,7 +132,7 @@ public final class CacheEngine {
         return slots;
     }
 
-    private @Nullable LocalBackend localEntries(ClusterBackend cluster, ResultMode mode, ExpiryRules expiry) {
+    private @Nullable LocalBackend localEntries(ClusterBackend cluster, ResultMode mode, LocalBackend.Times times) {
         if (!mode.isLocal()) {
             return null;
         }
@@ -134,7 +145,7 @@ public final class CacheEngine {
             return null;
         }
         return new LocalBackend(
-                cluster, subscription(), settings.ofLocalValues(), expiry, mode.onUnavailable() == OnUnavailable.STALE);
+                cluster, subscription(), settings.ofLocalValues(), times, mode.onUnavailable() == OnUnavailable.STALE);
     }
 
     public int unsentEvictions() {

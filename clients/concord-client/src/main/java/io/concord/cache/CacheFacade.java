@@ -5,8 +5,11 @@ import io.concord.cache.internal.CommitSteps;
 import io.concord.cache.internal.DatabaseSession;
 import io.concord.cache.internal.KeptPuts;
 import io.concord.cache.internal.LeaseWait;
+import io.concord.cache.internal.LocalEntries;
 import io.concord.cache.internal.LocalHits;
 import io.concord.cache.internal.MethodResults;
+import io.concord.cache.internal.Refresh;
+import io.concord.cache.local.MapAccess;
 import io.concord.cache.operation.ClusterBackend;
 import io.concord.cache.setup.CacheSetup;
 import io.concord.cache.store.Backend.EntrySlot;
@@ -50,6 +53,8 @@ final class CacheFacade
         implements CachedResults,
                 EngineParts.Source,
                 LocalHits.Source,
+                LocalEntries.Source,
+                Refresh.Source,
                 LeaseWait,
                 CommitSteps,
                 BulkRead.Source,
@@ -129,6 +134,27 @@ final class CacheFacade
     @Override
     public @Nullable LocalHits localHits() {
         return cache.values().localHits();
+    }
+
+    @Override
+    public @Nullable LocalEntries localEntries() {
+        var local = cache.stores().local();
+        return local == null ? null : new MapAccess(local);
+    }
+
+    @Override
+    public boolean refreshes() {
+        var local = cache.stores().local();
+        return local != null && local.refreshes();
+    }
+
+    /** A transaction with changes of its own may keep its load from the cache, so it leaves the refresh to the next caller. */
+    @Override
+    public @Nullable Refresh claimRefresh(Object key) {
+        var local = cache.stores().local();
+        return local == null || !local.refreshes() || TransactionalCall.hasPrivateState(call)
+                ? null
+                : local.claimRefresh(key);
     }
 
     @Override

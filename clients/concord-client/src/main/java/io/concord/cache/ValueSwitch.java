@@ -37,7 +37,7 @@ final class ValueSwitch {
     /** A cluster that is too old grants no lease, so this finds nothing while the values are shared. */
     @Nullable LocalHits localHits() {
         var values = local;
-        return values == null ? null : key -> ChangeSet.anyHasPrivateState() ? null : values.find(key, null);
+        return values == null ? null : key -> ChangeSet.anyHasPrivateState() ? null : values.findHit(key);
     }
 
     Optional<LocalState> localState() {

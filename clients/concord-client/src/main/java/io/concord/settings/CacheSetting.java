@@ -91,6 +91,10 @@ public final class CacheSetting<T> {
 
     public static final CacheSetting<Duration> TIME_TO_IDLE = declare("time-to-idle", TIME, NEVER, OF_EXPIRY);
 
+    public static final CacheSetting<Duration> REFRESH_AFTER = declare("refresh-after", TIME, NEVER, USUAL)
+            .help(
+                    "the age of a local value after which one caller of its cached method loads it again, such as `1m`; by default never");
+
     public static final CacheSetting<Boolean> EVICTABLE =
             declare("evictable", FLAG, false, BY_NAME).ifLocal(true).preset(SHARED, false);
 

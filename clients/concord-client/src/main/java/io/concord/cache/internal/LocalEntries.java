@@ -4,12 +4,13 @@ import io.concord.jcache.api.DropReason;
 import java.util.Map;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
+
 /**
  * The single values of a local cache without a key prefix, for an adapter that shows them to the application. Set the rules before the
  * first value is stored. No method counts as a use or checks the lease. No value here is a {@link io.concord.jcache.api.DerivedValue}.
  */
 public interface LocalEntries {
-    /** Computes the remaining time of each value in nanoseconds. The times of the settings still apply. It runs without a lock. */
+    /** Computes the remaining time of each value in nanoseconds. It replaces the time to idle, and the time to live still applies. It runs without a lock. */
     interface Expiry {
         /** @param leftNanos of the value that this one replaces. A put has usually evicted that value already */
         long afterWrite(Object key, Object value, long nowNanos, OptionalLong leftNanos);

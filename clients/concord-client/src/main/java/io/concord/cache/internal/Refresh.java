@@ -2,6 +2,7 @@ package io.concord.cache.internal;
 
 import io.concord.jcache.api.CachedResults;
 import org.jspecify.annotations.Nullable;
+
 /**
  * One caller's right to load a local value again that is older than {@code refresh-after}. All other callers get the present value
  * meanwhile. {@link CachedResults#fill} replaces that value, by the rules of any load. The caller must end the refresh.
@@ -24,6 +25,9 @@ public interface Refresh {
 
     /** The engine's own {@link CachedResults} implement this. */
     interface Source {
+        /** Returns whether the cache has local values and {@code refresh-after}. */
+        boolean refreshes();
+
         /** Call it after a hit that did not come from {@link LocalHits}. Returns null unless this caller must refresh the value. */
         @Nullable Refresh claimRefresh(Object key);
     }

@@ -2,12 +2,13 @@ package io.concord.cache.local;
 
 import static io.concord.core.operation.Invalidated.Slot.NO_DIGEST;
 
+import io.concord.cache.internal.Refresh;
 import io.concord.cache.local.sending.NoticeSource;
 import io.concord.cache.local.sending.OwnChange;
 import io.concord.cache.local.values.CacheCursor;
 import io.concord.cache.local.values.KeyVersions;
 import io.concord.cache.local.values.LeasedValues;
-import io.concord.cache.local.values.LocalMap;
+import io.concord.cache.local.values.LocalEntry;
 import io.concord.cache.objects.HeapSize;
 import io.concord.cache.operation.ClusterBackend;
 import io.concord.cache.setup.CacheSetup;
@@ -61,11 +62,12 @@ public final class LocalBackend implements Backend, NoticeSource {
     final AtomicLong changes = new AtomicLong();
     final KeyVersions versions;
     final DirectPuts directPuts;
+    final Lifetimes lifetimes;
     private final StoreConnection connection;
     private final CacheStatistics statistics;
     private final LocalKeys keys;
     private final Set<Class<?>> ambiguousClasses = ConcurrentHashMap.newKeySet();
-    private final ExpiryRules expiry;
+    private final LocalEntry.Digests digests = this::matches;
     private final long weightMax;
 
     /** The default limit of entries if the application has set only {@code max-size}; otherwise 0. */
@@ -75,12 +77,11 @@ public final class LocalBackend implements Backend, NoticeSource {
     private final long staleNanosMax;
     private volatile BooleanSupplier isOffline = () -> false;
 
+    /** The times that an adapter leaves to the engine. */
+    public record Times(ExpiryRules expiry, Duration refreshAfter) {}
+
     public LocalBackend(
-            ClusterBackend cluster,
-            Subscription subscription,
-            CacheSetup setup,
-            ExpiryRules expiry,
-            boolean servesStale) {
+            ClusterBackend cluster, Subscription subscription, CacheSetup setup, Times times, boolean servesStale) {
         this.cluster = cluster;
         this.subscription = subscription;
         this.cache = subscription.cache();
@@ -88,7 +89,7 @@ public final class LocalBackend implements Backend, NoticeSource {
         this.connection = subscription.connection();
         this.statistics = cluster.entries().statistics();
         this.keys = cluster.entries().store().keys().ofLocalValues();
-        this.expiry = expiry.isFixed() ? new ExpiryRules.Times(expiry.timeToLive(), expiry.timeToIdle()) : expiry;
+        this.lifetimes = new Lifetimes(cache.values, connection::nanoTime, times.expiry(), times.refreshAfter());
         this.weightMax = setup.localWeightMax();
         var entriesMax = setup.find(CacheSetting.MAX_ENTRIES);
         this.unexpectedLimit =
@@ -96,8 +97,8 @@ public final class LocalBackend implements Backend, NoticeSource {
                         ? entriesMax.value()
                         : 0;
         this.servesStale = servesStale;
-        this.staleNanosMax = nanos(setup.get(CacheSetting.STALE_MAX_AGE));
-        this.directPuts = new DirectPuts(expiry, cache.changed, this::warnOfMutualEvictions);
+        this.staleNanosMax = Lifetimes.nanos(setup.get(CacheSetting.STALE_MAX_AGE));
+        this.directPuts = new DirectPuts(times.expiry(), cache.changed, this::warnOfMutualEvictions);
         cache.signs.reportTo(stateWatch::warn);
     }
 
@@ -160,7 +161,7 @@ public final class LocalBackend implements Backend, NoticeSource {
         return isLeased() ? CompletableFuture.completedFuture(true) : subscription.validate();
     }
 
-    Key name(LocalMap.Entry entry, Object storedKey) {
+    Key name(LocalEntry entry, Object storedKey) {
         var name = entry.name();
         return name != null ? name : keys.name(storedKey).name();
     }
@@ -196,6 +197,26 @@ public final class LocalBackend implements Backend, NoticeSource {
         return entry == null ? null : entry.value();
     }
 
+    /** Like {@link #find}, for a read by the application. */
+    @Nullable Object read(Object storedKey) {
+        long now = connection.nanoTime();
+        var entry = cache.find(storedKey, now);
+        if (entry == null) {
+            return null;
+        }
+        lifetimes.read(entry, now);
+        return entry.value();
+    }
+
+    public boolean refreshes() {
+        return lifetimes.refreshNanos() != Long.MAX_VALUE;
+    }
+
+    /** See {@link Refresh.Source#claimRefresh}. */
+    public @Nullable Refresh claimRefresh(Object key) {
+        return lifetimes.claimRefresh(cluster.stored(key), this::stamp);
+    }
+
     /** Returns the value for an outage. Drops one that is too old, so that the next load takes its place. */
     @Nullable Object findStale(Object storedKey) {
         long now = connection.nanoTime();
@@ -224,28 +245,41 @@ public final class LocalBackend implements Backend, NoticeSource {
     public boolean replace(Object storedKey, int fingerprint, Object value, long stamp) {
         cluster.requireOpen();
         long now = connection.nanoTime();
-        var entry = entry(storedKey, value, null, new int[] {fingerprint}, stamp, now);
-        return store(entry.weighing(weigh(storedKey, value, OptionalLong::empty)), true, now);
+        var entry = entry(storedKey, value, new int[] {fingerprint}, stamp, now);
+        return store(entry.weighing(weigh(storedKey, value, 0, OptionalLong::empty)), true, now);
     }
 
     /** Returns whether the value is stored. */
     boolean keep(LocalKeys.Named key, WeighedValue value, long stamp, boolean replacing) {
         long now = connection.nanoTime();
-        var entry = entry(key.key(), value.value(), key.name(), fingerprints(key, value.tags()), stamp, now);
+        var entry = entry(key.key(), value.value(), fingerprints(key, value.tags()), stamp, now);
+        if (!key.isImmutable()) {
+            entry.named(key.name());
+        }
         if (key.isExact()) {
-            var name = key.name();
-            entry.digested(value.digest(), digest -> directPuts.matches(name, value, digest));
+            entry.digested(value.digest(), value.tags(), digests);
         }
         return key.isUnchanged() && store(entry.weighing(value.weight()), replacing, now);
     }
 
-    /** Asks for the application's weight only if the cache has a limit. */
-    long weigh(Object key, Object value, Supplier<OptionalLong> ofApplication) {
+    private boolean matches(LocalEntry entry, long digest) {
+        return directPuts.matches(
+                name(entry, entry.key()), new WeighedValue(entry.value(), entry.tags(), 0, digest), digest);
+    }
+
+    /**
+     * Asks for the application's weight only if the cache has a limit.
+     *
+     * @param extraBytes the heap that this entry needs beyond a plain one
+     */
+    long weigh(Object key, Object value, long extraBytes, Supplier<OptionalLong> ofApplication) {
         long max = weightMax;
         if (max == Long.MAX_VALUE) {
             return 0;
         }
-        long weight = ofApplication.get().orElseGet(() -> HeapSize.of(key, value, max, this::warnOfUnknownSize));
+        long weight = ofApplication
+                .get()
+                .orElseGet(() -> LocalEntry.BYTES + extraBytes + HeapSize.of(key, value, max, this::warnOfUnknownSize));
         if (weight < 0) {
             throw new IllegalArgumentException(
                     "the weigher has returned " + weight + "; a weight must not be negative");
@@ -260,16 +294,14 @@ public final class LocalBackend implements Backend, NoticeSource {
         cache.warnOnce("can exceed its max-size", "the size of a " + type.getName() + " is unknown; set a weigher");
     }
 
-    private LocalMap.Entry entry(
-            Object key, Object value, @Nullable Key name, int[] fingerprints, long stamp, long now) {
-        long ttl = nanos(expiry.timeToLive());
-        long idle = nanos(expiry.timeToIdle());
+    private LocalEntry entry(Object key, Object value, int[] fingerprints, long stamp, long now) {
+        long ttl = lifetimes.timeToLiveNanos();
         // A load of an outage also expires after it, because a writer may have stopped with unsent evictions.
         long limit = servesStale && isOffline.getAsBoolean() ? staleNanosMax : Long.MAX_VALUE;
-        return new LocalMap.Entry(key, value, name, fingerprints, stamp, now, Math.min(ttl, limit), idle);
+        return lifetimes.prolongable(new LocalEntry(key, value, fingerprints, stamp, now, Math.min(ttl, limit)));
     }
 
-    private boolean store(LocalMap.Entry entry, boolean replacing, long now) {
+    private boolean store(LocalEntry entry, boolean replacing, long now) {
         boolean kept = cache.keep(entry, replacing, now);
         if (kept) {
             statistics.localPut();
@@ -280,10 +312,6 @@ public final class LocalBackend implements Backend, NoticeSource {
                     "max-entries has its default of " + unexpectedLimit + "; set a higher one");
         }
         return kept;
-    }
-
-    private static long nanos(Duration time) {
-        return TimeUnit.NANOSECONDS.convert(time);
     }
 
     /** Other clients may evict an ambiguous key under a name that this one cannot know. {@link LocalSearch} relies on the order. */

@@ -1,6 +1,6 @@
 package io.concord.cache.local;
 
-import io.concord.cache.local.values.LocalMap;
+import io.concord.cache.local.values.LocalEntry;
 import io.concord.cache.objects.LiveObjects;
 import io.concord.cache.statistics.CacheActivity;
 import io.concord.core.model.CacheKeys;
@@ -63,7 +63,7 @@ public record LocalSearch(LocalBackend entries, CacheActivity activity) {
                         .toCompletableFuture()
                         .completeOnTimeout(false, PATIENCE_NANOS, TimeUnit.NANOSECONDS)
                         .join();
-        var matches = new Matches<LocalMap.Entry>(query);
+        var matches = new Matches<LocalEntry>(query);
         var hasTag = tagged(query.tag());
         var hasSearchAsTag = tagged(query.search());
         long since = entries.clock();
@@ -83,7 +83,7 @@ public record LocalSearch(LocalBackend entries, CacheActivity activity) {
     }
 
     /** An entry has only the fingerprints of its tags, after those of its key and of any tag. */
-    private static Predicate<LocalMap.Entry> tagged(String tag) {
+    private static Predicate<LocalEntry> tagged(String tag) {
         try {
             int wanted = new Tag(tag).fingerprint();
             return entry -> Arrays.stream(entry.fingerprints()).skip(2).anyMatch(own -> own == wanted);
@@ -92,12 +92,12 @@ public record LocalSearch(LocalBackend entries, CacheActivity activity) {
         }
     }
 
-    private String name(LocalMap.Entry entry) {
+    private String name(LocalEntry entry) {
         return entries.name(entry, entry.key()).text();
     }
 
     /** A digest, or the common name of keys without a stored form, would tell nothing. */
-    private static ReadableKey key(LocalMap.Entry entry, String name) {
+    private static ReadableKey key(LocalEntry entry, String name) {
         if (name.startsWith("0:")) {
             return new ReadableKey(Excerpt.of(LiveObjects.of(entry.key()), entity -> List.of()), KEY_CHARS_MAX);
         }
@@ -106,7 +106,7 @@ public record LocalSearch(LocalBackend entries, CacheActivity activity) {
                 : ReadableKey.of(name);
     }
 
-    private LocalMatches.Row row(LocalMap.Entry entry, EntryQuery query) {
+    private LocalMatches.Row row(LocalEntry entry, EntryQuery query) {
         var value = Excerpt.of(
                 LiveObjects.of(DerivedValue.plain(entry.value())),
                 entity -> entry.value() instanceof Labelled row ? activity.properties(row.label(), entity) : List.of());

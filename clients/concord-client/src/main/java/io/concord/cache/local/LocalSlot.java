@@ -44,6 +44,8 @@ public record LocalSlot(
         Supplier<Optional<ValueStore>> replacement)
         implements EntrySlot {
     private static final CallContext ANY_TYPE = new CallContext() {};
+    private static final long BYTES_OF_NAME = 120;
+    private static final long BYTES_OF_TAG = 160;
 
     @Override
     public Scope scope() {
@@ -83,14 +85,18 @@ public record LocalSlot(
                                         : new ReadResult(null, LoadOwner.OFFLINE))));
     }
 
-    /** Any pending change may concern an ambiguous key. */
     private @Nullable Object value() {
-        return named.isExact() || state.isApplied() ? entries.find(named.key()) : null;
+        return isReadable() ? entries.read(named.key()) : null;
+    }
+
+    /** Any pending change may concern an ambiguous key. */
+    private boolean isReadable() {
+        return named.isExact() || state.isApplied();
     }
 
     @Override
     public boolean isInMemory() {
-        return value() != null;
+        return isReadable() && entries.find(named.key()) != null;
     }
 
     @Override
@@ -152,7 +158,13 @@ public record LocalSlot(
 
     private WeighedValue weighed(Object value, Set<String> tags) {
         var plain = DerivedValue.plain(value);
-        long weight = entries.weigh(key, plain, () -> state.policy().weight(key, plain));
+        long ofName =
+                named.isImmutable() ? 0 : BYTES_OF_NAME + named.name().text().length();
+        long weight = entries.weigh(
+                key,
+                plain,
+                ofName + BYTES_OF_TAG * tags.size(),
+                () -> state.policy().weight(key, plain));
         return new WeighedValue(value, tags.isEmpty() ? Tags.NONE : Tags.of(tags), weight, NO_DIGEST);
     }
 

@@ -1,7 +1,7 @@
 package io.concord.cache.local;
 
 import io.concord.cache.local.values.LeasedValues;
-import io.concord.cache.local.values.LocalMap;
+import io.concord.cache.local.values.LocalEntry;
 import io.concord.cache.statistics.CacheStatistics;
 import io.concord.cache.store.Backend.EntrySlot;
 import io.concord.cache.store.Backend.FillResult;
@@ -28,6 +28,8 @@ public final class LocalValues implements ValueStore {
     private final StoreConnection connection;
     private final CacheStatistics statistics;
     private final OwnWrites writes;
+    private final Lifetimes lifetimes;
+    private final long refreshNanos;
     private final boolean hasPrefix;
     private final Supplier<Optional<ValueStore>> replacement;
 
@@ -38,6 +40,8 @@ public final class LocalValues implements ValueStore {
         this.connection = entries.subscription.connection();
         this.statistics = entries.cluster.entries().statistics();
         this.writes = writes;
+        this.lifetimes = entries.lifetimes;
+        this.refreshNanos = lifetimes.refreshNanos();
         this.hasPrefix = !entries.cluster.prefix().isEmpty();
         this.replacement = replacement;
     }
@@ -48,11 +52,15 @@ public final class LocalValues implements ValueStore {
 
     @Override
     public @Nullable Object readFromMemory(Object key, CallContext call, @Nullable Object ifAbsent) {
-        return find(key, ifAbsent);
+        return find(key, ifAbsent, Long.MAX_VALUE);
     }
 
-    /** See {@link #readFromMemory}. */
-    public @Nullable Object find(Object key, @Nullable Object ifAbsent) {
+    /** See {@link io.concord.cache.internal.LocalHits#find}. */
+    public @Nullable Object findHit(Object key) {
+        return find(key, null, refreshNanos);
+    }
+
+    private @Nullable Object find(Object key, @Nullable Object ifAbsent, long refreshAfterNanos) {
         long now = connection.nanoTime();
         if (!cache.isLeased(now)) {
             return null;
@@ -63,9 +71,11 @@ public final class LocalValues implements ValueStore {
         if (entry == null) {
             return applied && ifAbsent != null ? missed(ifAbsent) : null;
         }
-        if (!applied && !isUntouched(entry, stored, now)) {
+        if ((!applied && !isUntouched(entry, stored, now))
+                || (refreshAfterNanos != Long.MAX_VALUE && entry.isDueForRefresh(refreshAfterNanos, now))) {
             return null;
         }
+        lifetimes.read(entry, now);
         cache.hits.increment();
         statistics.localHit();
         return entry.value();
@@ -77,8 +87,8 @@ public final class LocalValues implements ValueStore {
     }
 
     /** A change can end between the lookup and the test, so the entry must still be there afterwards. */
-    private boolean isUntouched(LocalMap.Entry entry, Object storedKey, long now) {
-        return entry.fingerprints()[0] != LeasedValues.ANY_KEY
+    private boolean isUntouched(LocalEntry entry, Object storedKey, long now) {
+        return entry.firstFingerprint() != LeasedValues.ANY_KEY
                 && writes.isApplied(new Scope.One(entries.name(entry, storedKey)))
                 && cache.find(storedKey, now) == entry;
     }

@@ -1,21 +1,63 @@
 package io.concord.cache.local;
 
-import io.concord.cache.local.values.LocalMap;
+import io.concord.cache.internal.LocalEntries;
+import io.concord.cache.local.values.LocalEntry;
+import io.concord.core.model.Expiry;
 import io.concord.core.model.Tags;
 import io.concord.core.operation.Invalidated.Slot;
+import io.concord.jcache.api.DerivedValue;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The objects that a local cache without a key prefix has in memory. The caller must check that they are valid. No method counts as a use. */
-public record MapAccess(LocalBackend entries) {
+public record MapAccess(LocalBackend entries) implements LocalEntries {
+    @Override
+    public void expireBy(Expiry expiry) {
+        entries.lifetimes.expireBy(expiry);
+    }
+
+    @Override
+    public void listen(Listener listener) {
+        entries.cache.values.listen(listener);
+    }
+
+    @Override
     public @Nullable Object peek(Object key) {
         var entry = entries.cache.values.peek(key, entries.clock());
-        return entry == null ? null : entry.value();
+        return entry == null ? null : DerivedValue.plain(entry.value());
+    }
+
+    @Override
+    public OptionalLong leftNanos(Object key) {
+        return entries.lifetimes.leftNanos(key, entries.clock());
+    }
+
+    @Override
+    public Map<Object, Object> snapshot() {
+        var all = new HashMap<Object, Object>();
+        entries.cache
+                .live(entries.clock())
+                .filter(entry -> !(entry.value() instanceof DerivedValue derived && derived.isOutdated()))
+                .forEach(entry -> all.put(entry.key(), DerivedValue.plain(entry.value())));
+        return all;
+    }
+
+    @Override
+    public long size() {
+        return entries.cache.localEntries();
+    }
+
+    @Override
+    public void cleanUp() {
+        entries.cache.values.removeExpired(entries.clock(), Integer.MAX_VALUE);
     }
 
     public List<Object> keys() {
-        return entries.cache.live(entries.clock()).map(LocalMap.Entry::key).toList();
+        return entries.cache.live(entries.clock()).map(LocalEntry::key).toList();
     }
 
     /** Returns an action that gives the key's next value the expiry of its present value. It does nothing if there is none. */
@@ -31,7 +73,11 @@ public record MapAccess(LocalBackend entries) {
 
     /** Sets the remaining time to live of this object; {@link Long#MAX_VALUE} for no expiry. */
     public void expireIn(Object key, Object value, long nanos) {
-        entries.cache.values.expireIn(key, value, nanos, entries.clock());
+        long now = entries.clock();
+        var entry = entries.cache.values.peek(key, now);
+        if (entry != null && entry.value() == value) {
+            entries.cache.values.expireIn(entry, nanos, now);
+        }
     }
 
     /** Returns whether the key has been invalidated after the stamp. A put with a digest does not count, because it may be a load. */

@@ -17,7 +17,7 @@ public final class EvictionOrder<T extends EvictionOrder.Item> {
 
     /** An entry of a cache, compared by identity. */
     public abstract static class Item {
-        final int fingerprint;
+        protected final int fingerprint;
         /** How often the entry is spared from eviction. */
         int rounds;
 

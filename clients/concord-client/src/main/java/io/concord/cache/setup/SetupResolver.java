@@ -8,6 +8,7 @@ import static io.concord.settings.CacheSetting.NEAR_CACHE;
 import static io.concord.settings.CacheSetting.ON_UNAVAILABLE;
 import static io.concord.settings.CacheSetting.PRESET;
 import static io.concord.settings.CacheSetting.PUT_AFTER_MISS;
+import static io.concord.settings.CacheSetting.REFRESH_AFTER;
 import static io.concord.settings.CacheSetting.STORE_BY_VALUE;
 import static io.concord.settings.CacheSetting.TIME_TO_IDLE;
 import static io.concord.settings.CacheSetting.TIME_TO_LIVE;
@@ -198,6 +199,11 @@ public final class SetupResolver {
     public void noteShared() {
         if (sources().ofOwnName().get(PUT_AFTER_MISS).equals(Optional.of("load"))) {
             ignored("put-after-miss=load", "its values are shared");
+        }
+        if (ExpiryRules.isFinite(shared.get(REFRESH_AFTER))
+                && (!shared.isState()
+                        || sources().ofOwnName().get(REFRESH_AFTER).isPresent())) {
+            ignored("refresh-after", "its values are shared");
         }
         warnOfSharedLimits();
         if (local.isPrivate() && sources().chosen(CONTENTS).isPresent()) {

@@ -9,6 +9,7 @@ import static io.concord.settings.CacheSetting.MAX_SIZE;
 import static io.concord.settings.CacheSetting.NEAR_CACHE;
 import static io.concord.settings.CacheSetting.ON_UNAVAILABLE;
 import static io.concord.settings.CacheSetting.PUT_AFTER_MISS;
+import static io.concord.settings.CacheSetting.REFRESH_AFTER;
 import static io.concord.settings.CacheSetting.SHARED;
 import static io.concord.settings.CacheSetting.STALE_MAX_AGE;
 import static io.concord.settings.CacheSetting.STORE_BY_VALUE;
@@ -72,6 +73,7 @@ record SetupText(CacheSetup setup) {
         rows.add(expiry());
         rows.add(setup.isLocal ? row(MAX_ENTRIES, " in each instance") : row(NEAR_CACHE, ""));
         addIfSet(rows, MAX_SIZE, " in each instance");
+        addIfSet(rows, REFRESH_AFTER, "");
         addIfSet(rows, PUT_AFTER_MISS, "");
         addIfSet(rows, CONTENTS, "");
         modes.forEach(mode -> rows.add(new Setting(

@@ -29,6 +29,7 @@ public final class LocalKeys {
      * @param version a hash of the classes that another release may have changed; 0 if there are none, or the key is not exact
      * @param isIdentified whether the name reads back as an equal key
      * @param twin another name under which a client can evict an equal key; null if there is none
+     * @param isImmutable whether the key is exact and cannot change, so that it always gets this name
      */
     public record Named(
             Object key,
@@ -37,7 +38,8 @@ public final class LocalKeys {
             @Nullable String ambiguity,
             long version,
             boolean isIdentified,
-            @Nullable Key twin) {
+            @Nullable Key twin,
+            boolean isImmutable) {
         public boolean isExact() {
             return ambiguity == null;
         }
@@ -72,7 +74,7 @@ public final class LocalKeys {
             var verdict = classes.examine(key);
             if (verdict.ambiguity() == null && !verdict.isMutable()) {
                 var text = key instanceof CanonicalKey ? codec.text(key) : regular.text(key);
-                return new Named(key, hash, LongKeys.name(text), null, verdict.version(), true, null);
+                return new Named(key, hash, LongKeys.name(text), null, verdict.version(), true, null, true);
             }
             var text = codec.text(key);
             var copy = verdict.ambiguity() == null ? codec.copyOf(key, text) : codec.copyOrSelf(key, text);
@@ -84,7 +86,8 @@ public final class LocalKeys {
                     ambiguity,
                     ambiguity == null ? verdict.version() : 0,
                     true,
-                    ambiguity == null ? twin(key, verdict) : null);
+                    ambiguity == null ? twin(key, verdict) : null,
+                    false);
         } catch (RuntimeException | LinkageError | StackOverflowError e) {
             return new Named(
                     key,
@@ -93,7 +96,8 @@ public final class LocalKeys {
                     String.valueOf(e.getMessage()),
                     0,
                     false,
-                    null);
+                    null,
+                    false);
         }
     }
 

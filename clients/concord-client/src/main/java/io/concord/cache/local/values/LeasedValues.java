@@ -104,20 +104,22 @@ public final class LeasedValues implements NearCacheStatistics {
         return shared == null ? cursor.stamp : shared.stamp;
     }
 
-    public LocalMap.@Nullable Entry find(Object key, long nowNanos) {
+    public @Nullable LocalEntry find(Object key, long nowNanos) {
         return values.get(key, nowNanos);
     }
 
-    public Stream<LocalMap.Entry> live(long nowNanos) {
+    public Stream<LocalEntry> live(long nowNanos) {
         return values.live(nowNanos);
     }
 
     /** Stores an entry, unless it was invalidated after its stamp. */
-    public boolean keep(LocalMap.Entry entry, boolean replacing, long nowNanos) {
+    public boolean keep(LocalEntry entry, boolean replacing, long nowNanos) {
         return values.put(
                 entry,
                 nowNanos,
-                existing -> (existing == null || (replacing && existing.stamp() <= entry.stamp()))
+                existing -> (existing == null
+                                || existing.hasBegunRefresh()
+                                || (replacing && existing.stamp() <= entry.stamp()))
                         && (!refuses(entry.fingerprints(), entry.stamp(), entry.digest()) || !refusesOvertaken));
     }
 

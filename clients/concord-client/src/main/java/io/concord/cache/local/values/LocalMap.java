@@ -1,20 +1,14 @@
 package io.concord.cache.local.values;
 
+import io.concord.cache.internal.LocalEntries;
 import io.concord.cache.near.EvictionOrder;
 import io.concord.cache.setup.TierSizes;
-import io.concord.core.model.Key;
 import io.concord.core.operation.Invalidated.Slot;
+import io.concord.jcache.api.DerivedValue;
 import io.concord.jcache.api.DropReason;
-import java.util.Collection;
-import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableSet;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -24,174 +18,29 @@ import org.jspecify.annotations.Nullable;
  * method of a key, so they also remove an entry whose key the application has changed.
  */
 public final class LocalMap {
-    /** About 73 years. Longer times count as none, so differences of times cannot overflow. */
-    private static final long NEVER_NANOS = Long.MAX_VALUE / 4;
-
-    /** Keeps the callers of a popular entry from all writing to it. An idle entry can expire this much too early. */
-    private static final long IDLE_PRECISION_NANOS = 100_000;
 
     private static final int EXPIRIES_PER_PUT_MAX = 64;
 
     private final long entriesMax;
-    private final Map<Object, Entry> byKey = new ConcurrentHashMap<>();
-    private final Map<Integer, Set<Entry>> byFingerprint = new HashMap<>();
-    private final NavigableSet<Entry> byExpiry = new TreeSet<>((a, b) ->
-            a.dueNanos == b.dueNanos ? Long.compare(a.number, b.number) : Long.signum(a.dueNanos - b.dueNanos));
-    private final EvictionOrder<Entry> order = new EvictionOrder<>();
+    private final Map<Object, LocalEntry> byKey = new ConcurrentHashMap<>();
+
+    private final EvictionOrder<LocalEntry> order = new EvictionOrder<>();
     private final long[] drops = new long[DropReason.values().length];
+    private FingerprintIndex byFingerprint = new FingerprintIndex();
+    private ExpiryQueue byExpiry = new ExpiryQueue();
+    private LocalEntries.@Nullable Listener listener;
     private long weightMax = Long.MAX_VALUE;
     private long weight;
-    private long puts;
+
     private long size;
     private long newestStamp = Long.MIN_VALUE;
-    private long maxAgeNanos = NEVER_NANOS;
+    private long maxAgeNanos = LocalEntry.NEVER_NANOS;
 
     /** Null unless the cache replaces an off-heap or disk tier. */
     private volatile TierBudget.@Nullable Share share;
 
-    /** The fields that most hits read. The JVM puts those of a superclass first, so they share one line of the processor's cache. */
-    private abstract static class HitFields extends EvictionOrder.Item {
-        final Object value;
-
-        /** The end of the time to live. */
-        volatile long endNanos;
-
-        /** Hides the entry even if another thread changed its key during the put, so that the hash map cannot find it. */
-        volatile boolean removed;
-
-        /** Whether a put has spared this entry since its digest was last tested. */
-        volatile boolean isSpared;
-
-        final boolean canIdle;
-
-        HitFields(int hash, Object value, boolean canIdle) {
-            super(hash);
-            this.value = value;
-            this.canIdle = canIdle;
-        }
-    }
-
-    /** A value. It can be stored once. */
-    public static final class Entry extends HitFields {
-        private final int hash;
-
-        private final @Nullable Key name;
-        private final int[] fingerprints;
-        private final long stamp;
-        private final long storedNanos;
-        private final long idleNanos;
-
-        private volatile long usedNanos;
-
-        private Object key;
-        private long number;
-        private long weight;
-
-        /** The digest of the put that has stored or first spared the entry. A load has none until then. */
-        private long digest;
-
-        /** Tests whether the value has a digest now; null if the value cannot be compared. */
-        private @Nullable LongPredicate matches;
-
-        /** The expiry when the entry was last sorted. Reads may have postponed it since. */
-        private long dueNanos;
-
-        /**
-         * @param name null if it is computed on demand
-         * @param fingerprints of the key and the tags
-         * @param ttlNanos {@link Long#MAX_VALUE} for none, as for {@code idleNanos}. The earlier of the two applies
-         */
-        // Justification: a record of these arguments would cost each miss another object.
-        public Entry(
-                Object key,
-                Object value,
-                @Nullable Key name,
-                int[] fingerprints,
-                long stamp,
-                long nowNanos,
-                long ttlNanos,
-                long idleNanos) {
-            super(key.hashCode(), value, idleNanos < NEVER_NANOS);
-            this.hash = key.hashCode();
-            this.key = key;
-            this.name = name;
-            this.fingerprints = fingerprints;
-            this.stamp = stamp;
-            this.storedNanos = nowNanos;
-            this.endNanos = nowNanos + Math.min(ttlNanos, NEVER_NANOS);
-            this.idleNanos = Math.min(idleNanos, NEVER_NANOS);
-            this.usedNanos = nowNanos;
-        }
-
-        /** Call it before the put, like {@link #digested}. */
-        public Entry weighing(long ownWeight) {
-            weight = ownWeight;
-            return this;
-        }
-
-        public void digested(long ownDigest, LongPredicate hasDigest) {
-            digest = ownDigest;
-            matches = hasDigest;
-        }
-
-        /** Leaves the comparison to the next read, because the writer waits for the invalidation. */
-        private boolean spare(long ofPut) {
-            if (matches == null || ofPut == Slot.NO_DIGEST || (digest != Slot.NO_DIGEST && digest != ofPut)) {
-                return false;
-            }
-            digest = ofPut;
-            isSpared = true;
-            return true;
-        }
-
-        long digest() {
-            return digest;
-        }
-
-        public Object key() {
-            return key;
-        }
-
-        public Object value() {
-            return value;
-        }
-
-        public @Nullable Key name() {
-            return name;
-        }
-
-        public long storedNanos() {
-            return storedNanos;
-        }
-
-        long stamp() {
-            return stamp;
-        }
-
-        public int[] fingerprints() {
-            return fingerprints;
-        }
-
-        public long leftNanos(long nowNanos) {
-            long left = endNanos - nowNanos;
-            return canIdle ? Math.min(left, usedNanos - nowNanos + idleNanos) : left;
-        }
-
-        private long ttlNanos() {
-            return endNanos - storedNanos;
-        }
-
-        private boolean isLive(long nowNanos) {
-            return !removed && leftNanos(nowNanos) > 0;
-        }
-
-        private boolean expires() {
-            return canIdle || ttlNanos() < NEVER_NANOS;
-        }
-    }
-
     /** Finds the key of an entry by its identity and its original hash code. */
-    private record SameKey(Entry entry) {
+    private record SameKey(LocalEntry entry) {
         @Override
         public boolean equals(@Nullable Object other) {
             return other == entry.key;
@@ -199,7 +48,7 @@ public final class LocalMap {
 
         @Override
         public int hashCode() {
-            return entry.hash;
+            return entry.hash();
         }
     }
 
@@ -210,6 +59,11 @@ public final class LocalMap {
     /** Call it before the first put. */
     synchronized void limitWeight(long max) {
         weightMax = max;
+    }
+
+    /** Call it before the first put. */
+    public synchronized void listen(LocalEntries.Listener own) {
+        listener = own;
     }
 
     /** Counts the values beyond the heap tier against the budget of all caches. Call it before the first put. */
@@ -238,32 +92,32 @@ public final class LocalMap {
     }
 
     /** Returns the entry, and counts that as a use. Returns null if it is absent or has expired. */
-    @Nullable Entry get(Object key, long nowNanos) {
+    @Nullable LocalEntry get(Object key, long nowNanos) {
         var entry = peek(key, nowNanos);
         if (entry == null) {
             return null;
         }
         entry.used();
-        if (entry.canIdle && nowNanos - entry.usedNanos > IDLE_PRECISION_NANOS) {
-            entry.usedNanos = nowNanos;
+        if (entry instanceof LocalEntry.Sliding sliding) {
+            sliding.read(nowNanos);
         }
         return entry;
     }
 
     /** Like {@link #get}, but counts no use. */
-    public @Nullable Entry peek(Object key, long nowNanos) {
+    public @Nullable LocalEntry peek(Object key, long nowNanos) {
         var entry = byKey.get(key);
         return entry == null || !entry.isLive(nowNanos) || (entry.isSpared && !confirm(entry)) ? null : entry;
     }
 
-    private boolean confirm(Entry spared) {
-        if (spared.matches != null && spared.matches.test(spared.digest)) {
+    private boolean confirm(LocalEntry spared) {
+        if (spared.matchesDigest()) {
             spared.isSpared = false;
             return true;
         }
         synchronized (this) {
-            if (byKey.get(new SameKey(spared)) == spared) {
-                drop(spared, DropReason.EVICTED);
+            if (contains(spared)) {
+                dropForPut(spared);
             }
         }
         return false;
@@ -274,7 +128,7 @@ public final class LocalMap {
      *
      * @param allowed receives the unexpired entry of the key, if any. No invalidation runs between this test and the put
      */
-    boolean put(Entry entry, long nowNanos, Predicate<@Nullable Entry> allowed) {
+    boolean put(LocalEntry entry, long nowNanos, Predicate<@Nullable LocalEntry> allowed) {
         if (share != null) {
             // Afterwards, the new entry could be the victim. So the newest entries may exceed the budget.
             share.makeRoom();
@@ -282,12 +136,12 @@ public final class LocalMap {
         return store(entry, nowNanos, allowed);
     }
 
-    private synchronized boolean store(Entry entry, long nowNanos, Predicate<@Nullable Entry> allowed) {
+    private synchronized boolean store(LocalEntry entry, long nowNanos, Predicate<@Nullable LocalEntry> allowed) {
         removeExpired(nowNanos, EXPIRIES_PER_PUT_MAX);
         var old = byKey.get(entry.key);
         if (entriesMax <= 0
                 || entry.weight > weightMax
-                || entry.key.hashCode() != entry.hash
+                || entry.key.hashCode() != entry.hash()
                 || !allowed.test(old != null && old.isLive(nowNanos) ? old : null)) {
             return false;
         }
@@ -298,14 +152,48 @@ public final class LocalMap {
             entry.key = replaced.key;
             if (!replaced.removed) {
                 unlink(replaced);
-                countDrops(DropReason.EXPIRED, replaced.isLive(nowNanos) ? 0 : 1);
+                reportReplaced(replaced, entry, nowNanos);
             }
         }
         while (size >= entriesMax || weight > weightMax - entry.weight) {
             drop(order.victim(), DropReason.SIZE);
         }
-        link(entry, nowNanos);
+        link(entry);
         return true;
+    }
+
+    private void reportReplaced(LocalEntry old, LocalEntry next, long nowNanos) {
+        if (!old.isLive(nowNanos)) {
+            report(old, DropReason.EXPIRED);
+        } else if (listener != null) {
+            listener.replaced(old.key, DerivedValue.plain(old.value), DerivedValue.plain(next.value));
+        }
+    }
+
+    /** A replacement and a clear do not mark their entries as removed. */
+    private boolean contains(LocalEntry entry) {
+        return !entry.removed && byKey.get(new SameKey(entry)) == entry;
+    }
+
+    /** Returns whether this caller may refresh the entry. No other caller may do so for {@code heldNanos}. */
+    public synchronized boolean claimRefresh(LocalEntry entry, long afterNanos, long heldNanos, long nowNanos) {
+        boolean isFree = entry.isDueForRefresh(afterNanos, nowNanos) && contains(entry) && !entry.isSpared;
+        if (isFree) {
+            entry.refreshIn(heldNanos, nowNanos);
+        }
+        return isFree;
+    }
+
+    /** Sets the time until the next caller may refresh the entry. */
+    public synchronized void refreshIn(LocalEntry entry, long nanos, long nowNanos) {
+        entry.refreshIn(nanos, nowNanos);
+    }
+
+    /** Does nothing if the entry has left the map. */
+    public synchronized void remove(LocalEntry entry, DropReason reason) {
+        if (contains(entry)) {
+            drop(entry, reason);
+        }
     }
 
     /** Returns whether the key had an entry with this very value. */
@@ -321,11 +209,11 @@ public final class LocalMap {
 
     /** Like {@link #invalidate(int, long, DropReason)}, but spares the entries whose values have this digest. */
     synchronized void invalidate(int fingerprint, long stamp, long digest, DropReason reason) {
-        dropOlder(byFingerprint.getOrDefault(fingerprint, Set.of()), stamp, digest, reason);
+        dropOlder(byFingerprint.get(fingerprint), stamp, digest, reason);
     }
 
     synchronized long count(int fingerprint, long nowNanos) {
-        return byFingerprint.getOrDefault(fingerprint, Set.of()).stream()
+        return byFingerprint.get(fingerprint).stream()
                 .filter(entry -> entry.isLive(nowNanos))
                 .count();
     }
@@ -333,19 +221,25 @@ public final class LocalMap {
     /** Removes the entries that have a lower stamp. */
     synchronized void invalidateAll(long stamp, DropReason reason) {
         if (newestStamp >= stamp) {
-            dropOlder(byKey.values(), stamp, Slot.NO_DIGEST, reason);
+            dropOlder(List.copyOf(byKey.values()), stamp, Slot.NO_DIGEST, reason);
             return;
         }
-        countDrops(reason, size);
         // A writer waits for this, and single removals from a large cache would take too long.
+        if (listener == null) {
+            countDrops(reason, size);
+            clear();
+            return;
+        }
+        var all = byKey.values().stream().filter(entry -> !entry.removed).toList();
         clear();
+        all.forEach(entry -> report(entry, reason));
     }
 
     /** Removes all entries, and counts no drops. */
     synchronized void clear() {
         byKey.clear();
-        byFingerprint.clear();
-        byExpiry.clear();
+        byFingerprint = new FingerprintIndex();
+        byExpiry = new ExpiryQueue();
         order.clear();
         resize(-size, -weight);
         newestStamp = Long.MIN_VALUE;
@@ -354,42 +248,51 @@ public final class LocalMap {
     /** Shortens the time to live of present and future entries. 0 lifts the limit for future ones. */
     synchronized void limitAge(long nanos) {
         long before = maxAgeNanos;
-        maxAgeNanos = nanos == 0 ? NEVER_NANOS : nanos;
+        maxAgeNanos = nanos == 0 ? LocalEntry.NEVER_NANOS : nanos;
         if (maxAgeNanos < before) {
             for (var entry : byKey.values()) {
                 if (!entry.removed && maxAgeNanos < entry.ttlNanos()) {
                     byExpiry.remove(entry);
                     entry.endNanos = entry.storedNanos + maxAgeNanos;
-                    schedule(entry, entry.storedNanos);
+                    byExpiry.add(entry);
                 }
             }
         }
     }
 
-    /** Sets the remaining time to live of the entry that has this object. A later use still restarts its time to idle. */
-    public synchronized void expireIn(Object key, Object value, long leftNanos, long nowNanos) {
-        var entry = byKey.get(key);
-        if (entry == null || !entry.isLive(nowNanos) || entry.value != value) {
-            return;
+    /** Sets the remaining time of an entry. A later use still restarts its time to idle. */
+    public void expireIn(LocalEntry entry, long leftNanos, long nowNanos) {
+        long left = LocalEntry.bounded(leftNanos);
+        if (entry instanceof LocalEntry.Sliding sliding) {
+            boolean isLater = left >= sliding.slidingEndNanos - nowNanos;
+            sliding.slidingEndNanos = nowNanos + Math.min(left, sliding.idleNanos);
+            if (isLater) {
+                return;
+            }
         }
-        byExpiry.remove(entry);
-        if (entry.canIdle) {
-            entry.usedNanos = nowNanos + Math.min(leftNanos, entry.idleNanos) - entry.idleNanos;
-        } else {
-            entry.endNanos = nowNanos + Math.min(leftNanos, entry.storedNanos - nowNanos + maxAgeNanos);
-        }
-        if (entry.expires()) {
-            schedule(entry, nowNanos);
+        reschedule(entry, left, nowNanos);
+    }
+
+    private synchronized void reschedule(LocalEntry entry, long leftNanos, long nowNanos) {
+        if (contains(entry)) {
+            byExpiry.remove(entry);
+            if (!(entry instanceof LocalEntry.Sliding)) {
+                entry.endNanos = nowNanos + Math.min(leftNanos, entry.storedNanos - nowNanos + maxAgeNanos);
+            }
+            byExpiry.add(entry);
         }
     }
 
     /** Frees expired values. Looks at no more than {@code limit} entries, because writes wait meanwhile. */
-    synchronized void removeExpired(long nowNanos, int limit) {
-        for (int i = 0; i < limit && !byExpiry.isEmpty() && byExpiry.first().dueNanos - nowNanos <= 0; i++) {
-            var entry = byExpiry.first();
+    public synchronized void removeExpired(long nowNanos, int limit) {
+        for (int i = 0; i < limit; i++) {
+            var entry = byExpiry.firstDue(nowNanos);
+            if (entry == null) {
+                return;
+            }
             if (entry.isLive(nowNanos)) {
                 byExpiry.remove(entry);
-                schedule(entry, nowNanos);
+                byExpiry.add(entry);
             } else {
                 drop(entry, DropReason.EXPIRED);
             }
@@ -397,7 +300,7 @@ public final class LocalMap {
     }
 
     /** Counts no use. */
-    Stream<Entry> live(long nowNanos) {
+    Stream<LocalEntry> live(long nowNanos) {
         return byKey.values().stream().filter(entry -> entry.isLive(nowNanos) && (!entry.isSpared || confirm(entry)));
     }
 
@@ -417,61 +320,73 @@ public final class LocalMap {
         drops[reason.ordinal()] += number;
     }
 
-    private void dropOlder(Collection<Entry> entries, long stamp, long spared, DropReason reason) {
-        for (var entry : List.copyOf(entries)) {
-            if (entry.stamp < stamp && !entry.spare(spared)) {
+    private void dropOlder(List<LocalEntry> entries, long stamp, long digest, DropReason reason) {
+        for (var entry : entries) {
+            if (entry.stamp() >= stamp) {
+                continue;
+            }
+            if (digest == Slot.NO_DIGEST) {
                 drop(entry, reason);
+            } else if (!entry.spare(digest)) {
+                dropForPut(entry);
             }
         }
     }
 
-    private boolean drop(Entry entry, DropReason reason) {
+    private boolean drop(LocalEntry entry, DropReason reason) {
         if (entry.removed) {
             return false;
         }
-        entry.removed = true;
-        byKey.remove(new SameKey(entry), entry);
-        unlink(entry);
-        countDrops(reason, 1);
+        takeOut(entry);
+        report(entry, reason);
         return true;
     }
 
-    private void link(Entry entry, long nowNanos) {
-        entry.number = ++puts;
-        resize(1, entry.weight);
-        newestStamp = Math.max(newestStamp, entry.stamp);
-        order.add(entry);
-        for (int fingerprint : entry.fingerprints) {
-            // Most fingerprints have one entry, and an immutable set of one is much smaller.
-            byFingerprint.merge(fingerprint, Set.of(entry), (known, added) -> {
-                var all = known.size() == 1 ? new LinkedHashSet<>(known) : known;
-                all.addAll(added);
-                return all;
-            });
-        }
-        if (entry.expires()) {
-            schedule(entry, nowNanos);
+    private void dropForPut(LocalEntry entry) {
+        takeOut(entry);
+        countDrops(DropReason.EVICTED, 1);
+        if (listener != null) {
+            listener.replaced(entry.key, DerivedValue.plain(entry.value), null);
         }
     }
 
-    private void schedule(Entry entry, long nowNanos) {
-        entry.dueNanos = nowNanos + entry.leftNanos(nowNanos);
+    private void report(LocalEntry entry, DropReason reason) {
+        countDrops(reason, 1);
+        if (listener != null) {
+            listener.removed(entry.key, DerivedValue.plain(entry.value), entry.weight, reason);
+        }
+    }
+
+    private void takeOut(LocalEntry entry) {
+        entry.removed = true;
+        byKey.remove(new SameKey(entry), entry);
+        unlink(entry);
+    }
+
+    private void link(LocalEntry entry) {
+        resize(1, entry.weight);
+        newestStamp = Math.max(newestStamp, entry.stamp());
+        if (takesRoom(entry)) {
+            order.add(entry);
+        }
+        for (int fingerprint : entry.fingerprints()) {
+            byFingerprint.add(fingerprint, entry);
+        }
         byExpiry.add(entry);
     }
 
-    private void unlink(Entry entry) {
+    private void unlink(LocalEntry entry) {
         resize(-1, -entry.weight);
-        order.remove(entry);
-        for (int fingerprint : entry.fingerprints) {
-            var all = byFingerprint.getOrDefault(fingerprint, Set.of());
-            if (all.size() > 1) {
-                all.remove(entry);
-            } else if (all.contains(entry)) {
-                byFingerprint.remove(fingerprint);
-            }
+        if (takesRoom(entry)) {
+            order.remove(entry);
         }
-        if (entry.expires()) {
-            byExpiry.remove(entry);
+        for (int fingerprint : entry.fingerprints()) {
+            byFingerprint.remove(fingerprint, entry);
         }
+        byExpiry.remove(entry);
+    }
+
+    private boolean takesRoom(LocalEntry entry) {
+        return entry.weight > 0 || entriesMax < Integer.MAX_VALUE;
     }
 }

@@ -7,7 +7,7 @@ import io.concord.cache.local.SimulatedConnection;
 import io.concord.cache.local.SimulatedMembers;
 import io.concord.cache.local.World;
 import io.concord.cache.local.values.LeasedValues;
-import io.concord.cache.local.values.LocalMap;
+import io.concord.cache.local.values.LocalEntry;
 import io.concord.cache.local.values.SubscriberSafeguard;
 import io.concord.core.format.FormatLevel;
 import io.concord.core.model.Namespace;
@@ -34,10 +34,7 @@ class PollReaderTest {
     void loadTwoAmbiguousKeys() {
         for (int key : List.of(47, 11)) {
             int[] fingerprints = {LeasedValues.ANY_KEY, key};
-            prices.keep(
-                    new LocalMap.Entry(key, "9.90", null, fingerprints, 0, 0, Long.MAX_VALUE, Long.MAX_VALUE),
-                    false,
-                    0);
+            prices.keep(new LocalEntry(key, "9.90", fingerprints, 0, 0, Long.MAX_VALUE), false, 0);
         }
     }
 

@@ -2,9 +2,7 @@ package io.concord.cache.local.values;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.concord.cache.local.values.LocalMap.Entry;
 import io.concord.cache.setup.TierSizes;
-import io.concord.core.model.Key;
 import io.concord.jcache.api.DropReason;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -21,7 +19,6 @@ import org.junit.jupiter.api.Test;
 class LocalMapTest {
     private static final long NONE = Long.MAX_VALUE;
     private static final long SECOND = 1_000_000_000;
-    private static final Key NAME = new Key("product");
 
     private final LocalMap map = new LocalMap(100);
     /** The clock overflows during the tests. */
@@ -78,8 +75,8 @@ class LocalMapTest {
         IntStream.range(0, 99).forEach(key -> put(expiring(key, SECOND, NONE)));
         now += SECOND;
 
-        assertThat(map.put(entry(98, 1), now, Objects::isNull)).isTrue();
-        put(entry("bob", 1));
+        assertThat(map.put(entry(98, 1, 7), now, Objects::isNull)).isTrue();
+        put(entry("bob", 1, 7));
 
         assertThat(has("alice")).isTrue();
         assertThat(map.size()).isEqualTo(3);
@@ -128,7 +125,7 @@ class LocalMapTest {
     @Test
     void random_changes_have_the_same_effect_as_on_a_plain_map() {
         var random = new Random(1);
-        var model = new HashMap<String, Entry>();
+        var model = new HashMap<String, LocalEntry>();
         for (int step = 0; step < 20_000; step++) {
             var key = colliding(random.nextInt(64));
             int fingerprint = random.nextInt(30);
@@ -156,6 +153,54 @@ class LocalMapTest {
             assertThat(map.get(other, now)).isSameAs(model.get(other));
             assertThat(map.size()).isEqualTo(model.size());
         }
+    }
+
+    @Test
+    void exactly_the_expired_entries_are_freed_in_any_order_of_times() {
+        var random = new Random(1);
+        var ends = new HashMap<Integer, Long>();
+        for (int step = 0; step < 20_000; step++) {
+            int key = random.nextInt(100);
+            long left = random.nextLong(1, 300 * SECOND);
+            var present = map.peek(key, now);
+            if (present != null && random.nextBoolean()) {
+                map.expireIn(present, left, now);
+            } else {
+                put(
+                        random.nextBoolean()
+                                ? expiring(key, left, NONE)
+                                : entry(key, 1, key).withVariableExpiry(left));
+            }
+            ends.put(key, now + left);
+
+            now += SECOND;
+            map.removeExpired(now, Integer.MAX_VALUE);
+
+            ends.values().removeIf(end -> end - now <= 0);
+            assertThat(map.size()).isEqualTo(ends.size());
+        }
+    }
+
+    @Test
+    void each_entry_is_found_by_its_fingerprint_while_the_index_grows_and_empties() {
+        var large = new LocalMap(10_000);
+        var fingerprints = new Random(1).ints().distinct().limit(6_000).toArray();
+        IntStream.of(fingerprints).forEach(key -> large.put(entry(key, 1, key), now, old -> true));
+
+        IntStream.of(fingerprints).forEach(key -> large.invalidate(key, 2, DropReason.EVICTED));
+
+        assertThat(large.size()).isZero();
+    }
+
+    @Test
+    void an_entry_without_weight_stays_if_only_the_weight_is_limited() {
+        var weighed = new LocalMap(Integer.MAX_VALUE);
+        weighed.limitWeight(10);
+        weighed.put(entry("alice", 1, 7), now, old -> true);
+
+        IntStream.range(0, 100).forEach(key -> weighed.put(entry(key, 1, key).weighing(10), now, old -> true));
+
+        assertThat(weighed.live(now)).extracting(LocalEntry::key).containsExactlyInAnyOrder("alice", 99);
     }
 
     /** All these keys have one hash code. */
@@ -193,15 +238,15 @@ class LocalMapTest {
                 .isLessThanOrEqualTo(100);
     }
 
-    private Entry entry(Object key, long stamp, int... fingerprints) {
-        return new Entry(key, "spade", NAME, fingerprints, stamp, now, NONE, NONE);
+    private LocalEntry entry(Object key, long stamp, int... fingerprints) {
+        return new LocalEntry(key, "spade", fingerprints, stamp, now, NONE);
     }
 
-    private Entry expiring(Object key, long ttlNanos, long idleNanos) {
-        return new Entry(key, "spade", NAME, new int[] {7}, 1, now, ttlNanos, idleNanos);
+    private LocalEntry expiring(Object key, long ttlNanos, long idleNanos) {
+        return new LocalEntry(key, "spade", new int[] {7}, 1, now, ttlNanos).withTimeToIdle(idleNanos);
     }
 
-    private boolean put(Entry entry) {
+    private boolean put(LocalEntry entry) {
         return map.put(entry, now, old -> true);
     }
 
