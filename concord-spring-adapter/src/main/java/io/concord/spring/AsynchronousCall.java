@@ -87,6 +87,7 @@ class AsynchronousCall extends MethodCall {
             return failAfterWrites(e);
         }
         if (result != null && !leavesThread && thrown != null) {
+            endRefreshes(false);
             throw thrown;
         }
         return isInvolved && result != null ? toCaller(result) : result;
@@ -113,7 +114,10 @@ class AsynchronousCall extends MethodCall {
         if (!(result instanceof CompletableFuture<?> future)) {
             return result;
         }
-        CompletableFuture<Object> ended = future.handle((value, failure) -> takeWrites())
+        CompletableFuture<Object> ended = future.handle((value, failure) -> {
+                    endRefreshes(failure == null);
+                    return takeWrites();
+                })
                 .thenCompose(all -> all)
                 .thenCompose(written -> future.<Object>thenApply(value -> value))
                 .exceptionallyCompose(failure -> CompletableFuture.failedFuture(original(Failures.cause(failure))));

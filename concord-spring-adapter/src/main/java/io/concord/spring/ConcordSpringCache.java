@@ -135,7 +135,7 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
     @Override
     protected @Nullable Object lookup(Object key) {
         var call = MethodCall.current();
-        boolean isPlain = call == null ? FollowedLoads.current() == null : call.check() == null;
+        boolean isPlain = call == null ? FollowedLoads.current() == null : !call.ignoresHits();
         var hit = isPlain && hits != null ? hits.find(key) : null;
         var found = hit != null ? hit : read(call, key);
         if (found != null) {
@@ -166,7 +166,7 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
         try {
             found = call == null
                     ? methods.in(null).get(key)
-                    : call.verifying(methods, key).apply(methods.in(call).get(key));
+                    : call.hitFilter(methods, key).apply(methods.in(call).get(key));
             return found;
         } finally {
             // An error handler may turn a failure into a miss.
@@ -200,9 +200,11 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
         try {
             var call = MethodCall.current();
             var check = HitCheck.sample(methods, key, call);
+            Supplier<Object> loader = () -> loaded(valueLoader);
             return (T) fromStoreValue(
                     check == null
-                            ? methods.in(call).get(key, () -> loaded(valueLoader))
+                            ? Refreshes.afterRead(
+                                    methods, call, key, methods.in(call).get(key, loader), loader)
                             : verified(call, check, key, valueLoader));
         } catch (LoadFailure e) {
             throw new ValueRetrievalException(key, valueLoader, e.getCause());

@@ -6,6 +6,7 @@ import io.concord.cache.internal.DatabaseSession;
 import io.concord.cache.internal.KeptPuts;
 import io.concord.cache.internal.LocalHits;
 import io.concord.cache.internal.MethodTypes;
+import io.concord.cache.internal.Refresh;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CacheTransaction.Outcome;
 import io.concord.jcache.api.CachedResults;
@@ -45,6 +46,7 @@ final class MethodCache implements Availability.Policy, ObservedWait.Source, Dat
     final CachedResults results;
     final boolean putAfterMissIsLoad;
     final boolean keepsPuts;
+    final boolean refreshes;
 
     /** Null unless hits are verified. */
     final @Nullable HitVerifier verifier;
@@ -88,6 +90,7 @@ final class MethodCache implements Availability.Policy, ObservedWait.Source, Dat
         settings.staleMaxAge().ifPresent(entries::staleMaxAgeByDefault);
         this.stored = entries.results(this);
         this.keepsPuts = KeptPuts.in(stored);
+        this.refreshes = stored instanceof Refresh.Source own && own.refreshes();
         this.verifier = settings.verify() > 0 ? stored.verifier() : null;
         this.types = keepsPuts ? entries.getCacheManager().unwrap(MethodTypes.class) : null;
         this.results = follower == null ? stored : followed(follower);
@@ -134,6 +137,11 @@ final class MethodCache implements Availability.Policy, ObservedWait.Source, Dat
             load.doubt("it uses cache '" + name + "', which does not follow the database");
         }
         return results;
+    }
+
+    /** See {@link Refresh.Source#claimRefresh}. */
+    @Nullable Refresh claimRefresh(@Nullable CallContext call, Object key) {
+        return refreshes ? Refresh.claim(call == null ? stored : stored.in(call), key) : null;
     }
 
     /** Call it for a direct put. The log tells once that a rollback has discarded one. */

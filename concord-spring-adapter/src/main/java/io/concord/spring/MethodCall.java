@@ -1,6 +1,7 @@
 package io.concord.spring;
 
 import io.concord.cache.internal.DatabaseSession;
+import io.concord.cache.internal.Refresh;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CallContext;
 import java.lang.reflect.AccessibleObject;
@@ -9,7 +10,9 @@ import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.Queue;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -42,6 +45,9 @@ class MethodCall implements MethodChanges.Call, CallContext, DatabaseSession.Sou
     private @Nullable CachedMethod method;
     private @Nullable CallMisses misses;
     private @Nullable CallBody run;
+
+    /** Null unless the call has read a cache that may let it refresh a value. */
+    private @Nullable Queue<Refresh> refreshes;
 
     /** The hit that this call runs its method for. */
     private volatile @Nullable HitCheck check;
@@ -153,6 +159,7 @@ class MethodCall implements MethodChanges.Call, CallContext, DatabaseSession.Sou
             }
             return result;
         } catch (Throwable e) {
+            endRefreshes(false);
             run().replayAfter(e, () -> interceptor.invoke(this));
             throw e;
         } finally {
@@ -167,6 +174,7 @@ class MethodCall implements MethodChanges.Call, CallContext, DatabaseSession.Sou
 
     void afterInterceptor() {
         afterPuts();
+        endRefreshes(true);
         settleChanges();
     }
 
@@ -368,9 +376,50 @@ class MethodCall implements MethodChanges.Call, CallContext, DatabaseSession.Sou
         return misses;
     }
 
-    /** Call it before a read. The result gets the stored value, and returns null instead if the method must verify it. */
-    final UnaryOperator<@Nullable Object> verifying(MethodCache cache, Object key) {
-        if (check != null) {
+    /** Call it before a read. The result gets the stored value, and returns null instead if the method must refresh or verify it. */
+    final UnaryOperator<@Nullable Object> hitFilter(MethodCache cache, Object key) {
+        var verifying = verifying(cache, key);
+        if (!cache.refreshes || !method().onlyLoads || check != null) {
+            return verifying;
+        }
+        var claimed = Objects.requireNonNullElseGet(refreshes, ConcurrentLinkedQueue<Refresh>::new);
+        refreshes = claimed;
+        return found -> {
+            var refresh = found == null || found instanceof Throwable ? null : cache.claimRefresh(this, key);
+            if (refresh == null) {
+                return verifying.apply(found);
+            }
+            claimed.add(refresh);
+            return null;
+        };
+    }
+
+    /** Returns whether the method runs in spite of a hit, so that no further cache may answer. */
+    final boolean ignoresHits() {
+        return check != null || (refreshes != null && !refreshes.isEmpty());
+    }
+
+    final boolean mayRefresh() {
+        return refreshes != null;
+    }
+
+    /** Call it when the method's result has passed the caches, or will never reach them. */
+    final void endRefreshes(boolean hasSucceeded) {
+        var claimed = refreshes;
+        if (claimed == null) {
+            return;
+        }
+        for (var each = claimed.poll(); each != null; each = claimed.poll()) {
+            if (hasSucceeded && run().hasBegun) {
+                Refreshes.succeed(each);
+            } else {
+                each.postpone();
+            }
+        }
+    }
+
+    private UnaryOperator<@Nullable Object> verifying(MethodCache cache, Object key) {
+        if (ignoresHits()) {
             return ofFurtherCache -> null;
         }
         var sampled = cache.verifier != null && method().onlyLoads ? HitCheck.sample(cache, key, this) : null;

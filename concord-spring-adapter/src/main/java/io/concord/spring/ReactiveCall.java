@@ -93,12 +93,16 @@ class ReactiveCall extends AsynchronousCall {
         var written = Mono.defer(() -> Mono.fromFuture(putBegun.thenCompose(begun -> takeWrites()), true))
                 .then(Mono.empty());
         var cached = bounded(Flux.from(adapter.toPublisher(result)), this, null).doOnEach(signal -> afterPuts());
-        var ended = joined.thenMany(afterRead(cached, declared(adapter)))
+        var ended = joined.thenMany(afterRead(mayRefresh() ? refreshing(cached) : cached, declared(adapter)))
                 .onErrorResume(failure -> written.then(Mono.error(original(failure))))
                 .concatWith(written);
         return converted(
                 mayVerify() ? verified(ended, declared(adapter).isMultiValue()) : ended,
                 getMethod().getReturnType().isInstance(result) ? adapter : declared(adapter));
+    }
+
+    private Flux<Object> refreshing(Flux<Object> cached) {
+        return cached.doOnComplete(() -> endRefreshes(true)).doFinally(signal -> endRefreshes(false));
     }
 
     /** Holds the elements of a verified method back until its end, because the hit replaces all of them after a failure. */

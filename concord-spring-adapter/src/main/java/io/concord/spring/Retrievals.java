@@ -39,9 +39,9 @@ final class Retrievals {
         var waits = AsynchronousCall.waitsForCluster(call);
         var stays = waits || (call != null && results.isLocal());
         var evicted = call == null ? null : call.settled();
-        var verifying = call == null ? null : call.verifying(cache, key);
+        var filter = call == null ? null : call.hitFilter(cache, key);
         var stored = cache.in(call).getAsync(key).toCompletableFuture();
-        var asked = verifying == null ? stored : stored.thenApply(verifying);
+        var asked = filter == null ? stored : stored.thenApply(filter);
         var read = evicted == null || evicted.isDone()
                 ? asked
                 : evicted.thenCompose(settled -> asked).toCompletableFuture();
@@ -83,7 +83,7 @@ final class Retrievals {
         var call = AsynchronousCall.reading();
         var check = call == null ? null : HitCheck.sample(cache, key, call);
         if (call == null || check == null) {
-            return load(call, key, loader);
+            return Refreshes.afterRetrieval(cache, call, key, load(call, key, loader), loader);
         }
         var hasRun = new AtomicBoolean();
         var stored = load(call, key, () -> {

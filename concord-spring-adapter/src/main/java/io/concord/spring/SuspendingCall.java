@@ -62,10 +62,10 @@ final class SuspendingCall extends ReactiveCall {
     @Nullable Object lookup(MethodCache cache, Object key, Executor next, Consumer<RuntimeException> failed) {
         isInvolved = true;
         var evicted = settled();
-        var verifying = verifying(cache, key);
+        var filter = hitFilter(cache, key);
         var asked = cache.in(this).getAsync(key).toCompletableFuture();
         boolean isKnown = asked.isDone() && !asked.isCompletedExceptionally() && evicted.isDone();
-        var found = isKnown ? verifying.apply(asked.join()) : null;
+        var found = isKnown ? filter.apply(asked.join()) : null;
         if (found != null) {
             return found;
         }
@@ -87,7 +87,7 @@ final class SuspendingCall extends ReactiveCall {
                             if (failure != null) {
                                 failed.accept(Stages.unchecked(Failures.cause(failure)));
                             }
-                            var hit = verifying.apply(stored);
+                            var hit = filter.apply(stored);
                             if (hit == null) {
                                 missed(cache, key, snapshot);
                             }

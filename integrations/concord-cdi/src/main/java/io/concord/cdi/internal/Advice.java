@@ -83,6 +83,9 @@ record Advice(
         if (!skipGet && result.value != null) {
             return operation.returnsStage() ? CompletableFuture.completedFuture(result.value) : result.value;
         }
+        if (result.isRefresh()) {
+            return refresh(operation, shared, body, result);
+        }
         var failure = exceptions == null ? null : exceptions.apply(call).lookUp(key, Exception.class, skipGet);
         if (!skipGet && failure != null && failure.value instanceof Exception cached) {
             if (operation.returnsStage()) {
@@ -95,6 +98,25 @@ record Advice(
                 failure.fill(thrown);
             }
         });
+    }
+
+    /** Caches no exception, because the other callers keep the present value. */
+    private static @Nullable Object refresh(Operation operation, Shared shared, Body body, MethodCache.Lookup present)
+            throws Exception {
+        try {
+            var result = run(operation, shared, body, present::fill, thrown -> {});
+            if (operation.returnsStage() && result instanceof CompletionStage<?> stage) {
+                return stage.whenComplete((value, thrown) -> {
+                    if (thrown != null) {
+                        present.failed();
+                    }
+                });
+            }
+            return result;
+        } catch (Exception | Error e) {
+            present.failed();
+            throw e;
+        }
     }
 
     /** Runs the method, and one of the two actions when it or its stage has ended. */

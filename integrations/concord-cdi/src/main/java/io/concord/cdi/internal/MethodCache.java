@@ -3,6 +3,7 @@ package io.concord.cdi.internal;
 import io.concord.cache.internal.Availability;
 import io.concord.cache.internal.KeptPuts;
 import io.concord.cache.internal.MethodResults;
+import io.concord.cache.internal.Refresh;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CachedResults;
 import io.concord.jcache.api.CallContext;
@@ -82,7 +83,10 @@ final class MethodCache implements Availability.Policy {
 
     /** The result of a read, which can store the value that is loaded afterwards. */
     final class Lookup {
+        /** Null also if this caller must refresh the value. */
         final @Nullable Object value;
+
+        private final @Nullable Refresh refresh;
         private final Supplier<@Nullable Object> keyAtCall;
         private final long stamp;
         private final long missedNanos;
@@ -90,7 +94,10 @@ final class MethodCache implements Availability.Policy {
 
         private Lookup(Object key, Type type, boolean skipGet) {
             var read = new Read(transactions, type);
-            this.value = results.in(read).get(key);
+            var own = results.in(read);
+            var found = own.get(key);
+            this.refresh = found == null || skipGet || found instanceof Exception ? null : Refresh.claim(own, key);
+            this.value = refresh == null ? found : null;
             this.stamp = results.stamp();
             this.missedNanos = value == null ? System.nanoTime() : 0;
             this.load = value == null || skipGet ? context(type) : read;
@@ -106,6 +113,19 @@ final class MethodCache implements Availability.Policy {
                 await(results.in(load).fill(key, loaded, stamp));
             } else if (key != null && results instanceof MethodResults unstorable) {
                 unstorable.returned(key, null, stamp);
+            }
+            if (refresh != null) {
+                refresh.succeed();
+            }
+        }
+
+        boolean isRefresh() {
+            return refresh != null;
+        }
+
+        void failed() {
+            if (refresh != null) {
+                refresh.postpone();
             }
         }
 
