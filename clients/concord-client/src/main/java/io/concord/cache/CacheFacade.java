@@ -9,7 +9,6 @@ import io.concord.cache.internal.LocalEntries;
 import io.concord.cache.internal.LocalHits;
 import io.concord.cache.internal.MethodResults;
 import io.concord.cache.internal.Refresh;
-import io.concord.cache.local.MapAccess;
 import io.concord.cache.operation.ClusterBackend;
 import io.concord.cache.setup.CacheSetup;
 import io.concord.cache.store.Backend.EntrySlot;
@@ -138,23 +137,20 @@ final class CacheFacade
 
     @Override
     public @Nullable LocalEntries localEntries() {
-        var local = cache.stores().local();
-        return local == null ? null : new MapAccess(local);
+        return cache.values().localEntries();
     }
 
     @Override
     public boolean refreshes() {
-        var local = cache.stores().local();
-        return local != null && local.refreshes();
+        return cache.values().refreshes();
     }
 
     /** A transaction with changes of its own may keep its load from the cache, so it leaves the refresh to the next caller. */
     @Override
     public @Nullable Refresh claimRefresh(Object key) {
-        var local = cache.stores().local();
-        return local == null || !local.refreshes() || TransactionalCall.hasPrivateState(call)
+        return !refreshes() || TransactionalCall.hasPrivateState(call)
                 ? null
-                : local.claimRefresh(key);
+                : cache.values().claimRefresh(key);
     }
 
     @Override

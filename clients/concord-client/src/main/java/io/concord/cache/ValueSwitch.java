@@ -1,8 +1,11 @@
 package io.concord.cache;
 
+import io.concord.cache.internal.LocalEntries;
 import io.concord.cache.internal.LocalHits;
+import io.concord.cache.internal.Refresh;
 import io.concord.cache.local.LocalBackend;
 import io.concord.cache.local.LocalValues;
+import io.concord.cache.local.MapAccess;
 import io.concord.cache.shared.SharedValues;
 import io.concord.cache.store.OwnWrites;
 import io.concord.cache.store.ValueStore;
@@ -42,5 +45,17 @@ final class ValueSwitch {
 
     Optional<LocalState> localState() {
         return Optional.ofNullable(local).map(LocalValues::state);
+    }
+
+    @Nullable LocalEntries localEntries() {
+        return entries == null ? null : new MapAccess(entries);
+    }
+
+    boolean refreshes() {
+        return entries != null && entries.refreshes();
+    }
+
+    @Nullable Refresh claimRefresh(Object key) {
+        return entries == null ? null : entries.claimRefresh(key);
     }
 }
