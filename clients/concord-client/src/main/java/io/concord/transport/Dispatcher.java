@@ -104,10 +104,10 @@ final class Dispatcher implements AutoCloseable {
         }
     }
 
-    /** Sends requests to this endpoint from now on, because it is the leader's. */
-    void prefer(Endpoint leader) {
+    /** Sends requests to this endpoint from now on, unless it is paused. */
+    void prefer(Endpoint endpoint) {
         synchronized (lock) {
-            endpoints.prefer(leader, now());
+            endpoints.prefer(endpoint, now());
         }
     }
 

@@ -14,23 +14,22 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends the requests that keep loans and subscriptions. Writers wait for them, so each travels alone, beside the batches. After a failure they use
- * another endpoint for a while, but move no other request there. Thread-safe.
+ * Sends the requests that keep loans and subscriptions. Writers wait for them, so each travels alone, beside the batches. After a failure they try
+ * the next endpoint, and the batches follow once that endpoint has served. Thread-safe.
  */
 final class UnbatchedRequests {
     /** Leaves time for a renewal at a second endpoint within the holder's term. */
     static final long HOLD_NANOS = TimeUnit.MILLISECONDS.toNanos(700);
 
     static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(4);
-    private static final long DETOUR_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final Dispatcher dispatcher;
     private final TokenSource tokens;
     private final Exchange exchange;
     private final TransportEnvironment environment;
     private volatile @Nullable Detour detour;
-    private volatile boolean isFailing;
 
+    /** @param sinceNanos the time of the first failure in a row */
     private record Detour(Endpoint endpoint, long sinceNanos) {}
 
     UnbatchedRequests(Dispatcher dispatcher, TokenSource tokens, Exchange exchange, TransportEnvironment environment) {
@@ -52,30 +51,44 @@ final class UnbatchedRequests {
                 .thenCompose(
                         token -> exchange.post(endpoint.uri(), token, post).thenApply(answer -> outcome(answer, token)))
                 .toCompletableFuture();
-        var cancel =
-                environment.timer().after(patienceNanos, () -> outcome.completeExceptionally(new TimeoutException()));
+        var cancel = environment
+                .timer()
+                .after(
+                        Math.max(patienceNanos, patienceInOutage()),
+                        () -> outcome.completeExceptionally(new TimeoutException()));
         return outcome.whenComplete((answered, failure) -> {
             cancel.run();
-            // These requests are retried most often, so they are the first to find the cluster again.
-            if (failure == null && isFailing) {
-                dispatcher.servesAgain(endpoint);
-            }
-            isFailing = failure != null;
-            if (failure != null && endpoint == endpoint()) {
-                dispatcher
-                        .failover()
-                        .usable(endpoint)
-                        .ifPresent(next ->
-                                detour = new Detour(next, environment.nanoTime().getAsLong()));
-            }
+            ended(endpoint, failure == null);
         });
+    }
+
+    /** A member that resumes has a backlog. If all clients gave up early and asked again, it would answer only abandoned requests. */
+    private long patienceInOutage() {
+        var taken = detour;
+        return taken != null && now() - taken.sinceNanos() > TIMEOUT_NANOS ? 2 * HOLD_NANOS : 0;
+    }
+
+    /** These requests are retried most often, so they are the first to find the cluster again. */
+    private void ended(Endpoint endpoint, boolean isServed) {
+        var taken = detour;
+        if (isServed && taken != null && endpoint == taken.endpoint()) {
+            dispatcher.servesAgain(endpoint);
+            dispatcher.prefer(endpoint);
+            detour = null;
+        } else if (!isServed && endpoint == endpoint()) {
+            detour = new Detour(
+                    dispatcher.failover().usable(endpoint).orElse(endpoint),
+                    taken == null ? now() : taken.sinceNanos());
+        }
     }
 
     private Endpoint endpoint() {
         var taken = detour;
-        return taken != null && environment.nanoTime().getAsLong() - taken.sinceNanos() < DETOUR_NANOS
-                ? taken.endpoint()
-                : dispatcher.current();
+        return taken != null ? taken.endpoint() : dispatcher.current();
+    }
+
+    private long now() {
+        return environment.nanoTime().getAsLong();
     }
 
     private Outcome outcome(Answer answer, Optional<String> token) {

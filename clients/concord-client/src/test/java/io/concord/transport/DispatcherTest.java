@@ -135,7 +135,7 @@ class DispatcherTest {
     }
 
     @Test
-    void a_hold_leaves_a_silent_endpoint_but_batches_stay() {
+    void a_hold_leaves_a_silent_endpoint_and_batches_follow_once_the_next_one_serves() {
         var loans = new UnbatchedRequests(dispatcher, new FakeTokens("t1"), exchange, environment);
         var join = PendingOperation.of(new Hold(Hold.JOIN, "shop", 0, List.of(), false), ids.next());
         exchange.hold();
@@ -147,6 +147,27 @@ class DispatcherTest {
         assertThat(first).isCompletedExceptionally();
         assertThat(exchange.asked()).containsExactly(H1, H2);
         assertThat(dispatcher.current().uri()).isEqualTo(H1);
+
+        exchange.release();
+        settle();
+
+        assertThat(dispatcher.current().uri()).isEqualTo(H2);
+    }
+
+    @Test
+    void after_an_outage_a_slow_answer_to_a_hold_counts() {
+        var loans = new UnbatchedRequests(dispatcher, new FakeTokens("t1"), exchange, environment);
+        var join = PendingOperation.of(new Hold(Hold.JOIN, "shop", 0, List.of(), false), ids.next());
+        exchange.hold();
+        loans.send(join, UnbatchedRequests.HOLD_NANOS);
+        pass(Duration.ofSeconds(1));
+        pass(Duration.ofSeconds(5));
+
+        var slow = loans.send(join, UnbatchedRequests.HOLD_NANOS);
+        pass(Duration.ofSeconds(1));
+        exchange.release();
+
+        assertThat(slow).isCompleted();
     }
 
     private void planRecalls(Reply reply, int times) {

@@ -117,6 +117,32 @@ class FleetSimulationTest {
     }
 
     @Test
+    void an_announcement_leaves_a_silent_member_with_the_renewal() {
+        var writer = calling(tea);
+        writer.connection.cutOffUntil = world.now + 600;
+        world.run(550);
+
+        writer.begin(tea, false);
+        world.run(1_100);
+
+        assertThat(application.members.announcements).isOne();
+    }
+
+    @Test
+    void only_renewals_ask_during_an_outage() {
+        var reader = instance();
+        reader.call(tea);
+        world.run(1_000);
+        reader.connection.cutOffUntil = Long.MAX_VALUE;
+        world.run(3_000);
+        long before = reader.connection.waitingRequests;
+
+        world.run(10_000);
+
+        assertThat(reader.connection.waitingRequests).isEqualTo(before);
+    }
+
+    @Test
     void an_orderly_stop_during_an_election_loses_no_value() {
         calling(rice);
         var stopping = instance();

@@ -53,6 +53,9 @@ public final class SimulatedConnection implements StoreConnection, Timer {
     /** Delays the next answer to a waiting request. */
     long nextPushMillis;
 
+    /** Counts the requests that the leader may hold. */
+    long waitingRequests;
+
     /** Fails each request. */
     @Nullable RefusedException refusal;
 
@@ -148,6 +151,7 @@ public final class SimulatedConnection implements StoreConnection, Timer {
 
     @Override
     public CompletionStage<Outcome> toLeader(BatchOperation.ToLeader request) {
+        waitingRequests += request.stale() ? 1 : 0;
         return ask(request, request.stale() ? ATTEMPT_MILLIS + SimulatedMembers.WAIT_MILLIS : ATTEMPT_MILLIS, 1);
     }
 

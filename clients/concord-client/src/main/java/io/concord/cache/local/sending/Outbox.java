@@ -328,13 +328,11 @@ public final class Outbox {
                         .completeExceptionally(new UnavailableException("the leader has changed", null)));
     }
 
-    /** Resends the notices that are probably stuck at a member. The first copy of an announcement could arrive after its end, so that one stays. */
+    /** Resends the notices that are probably stuck at a member. The leader ignores a copy of an announcement that arrives after its end. */
     public void resend() {
-        for (var request : underWay()) {
-            if (request.pendingNotices().stream().allMatch(pending -> pending.notice.announcement() == Notice.PLAIN)) {
-                request.answer().completeExceptionally(new UnavailableException("the member does not answer", null));
-            }
-        }
+        underWay()
+                .forEach(request -> request.answer()
+                        .completeExceptionally(new UnavailableException("the member does not answer", null)));
     }
 
     private synchronized List<Request> underWay() {

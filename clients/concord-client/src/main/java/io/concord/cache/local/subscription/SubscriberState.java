@@ -75,6 +75,9 @@ public final class SubscriberState {
     private long servedNanos;
     private boolean isOutdated;
 
+    /** The renewals that have failed in a row. */
+    private int failedRenewals;
+
     /** The caches that this client has changed. */
     private final Set<LeasedValues> changed = new LinkedHashSet<>();
 
@@ -226,11 +229,16 @@ public final class SubscriberState {
 
     /** Returns the request that confirms the applied invalidations, and waits for more. */
     @Nullable Sent nextWait(long nowNanos) {
-        if (lease == null || waiting != null || nowNanos - waitAtNanos < 0) {
+        if (lease == null || !needsWait() || nowNanos - waitAtNanos < 0) {
             return null;
         }
         waiting = ofAll(lease, false, nowNanos);
         return waiting;
+    }
+
+    /** In an outage, only the renewals ask, because each abandoned request is work for a member that resumes. */
+    private boolean needsWait() {
+        return waiting == null && failedRenewals < 2;
     }
 
     /** Returns the request for all subscribed caches. */
@@ -414,6 +422,9 @@ public final class SubscriberState {
     // Justification: two requests can be equal, but each has its own answer.
     @SuppressWarnings("ReferenceEquality")
     private void schedule(Sent sent, boolean hasFailed, boolean isComplete, boolean hasChanges, long nowNanos) {
+        if (!hasFailed) {
+            failedRenewals = 0;
+        }
         if (lease == null) {
             return;
         }
@@ -426,6 +437,7 @@ public final class SubscriberState {
             waitAtNanos = isAhead ? nowNanos : sent.atNanos() + PAUSE_NANOS;
         }
         if (sent == renewal) {
+            failedRenewals += hasFailed ? 1 : 0;
             renewal = null;
             renewAtNanos = sent.atNanos() + (isComplete && reader.recovery() == 0 ? RENEWAL_NANOS : PAUSE_NANOS);
             if (hasFailed) {
@@ -450,6 +462,6 @@ public final class SubscriberState {
                 ? NEVER
                 : Math.min(
                         renewal == null ? renewAtNanos - nowNanos : NEVER,
-                        waiting == null ? waitAtNanos - nowNanos : NEVER);
+                        needsWait() ? waitAtNanos - nowNanos : NEVER);
     }
 }
