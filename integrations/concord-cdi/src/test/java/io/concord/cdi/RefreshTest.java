@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import jakarta.enterprise.context.Dependent;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javax.cache.annotation.CacheKey;
@@ -48,7 +49,10 @@ class RefreshTest {
     @Test
     void one_caller_loads_while_the_others_get_the_present_value() {
         withOldValue(rates -> {
-            var refreshed = rates.get("EUR", () -> "after " + rates.get("EUR", () -> "needless"));
+            Supplier<String> otherCaller = () -> "after " + rates.get("EUR", () -> "needless");
+
+            var refreshed = rates.get(
+                    "EUR", () -> CompletableFuture.supplyAsync(otherCaller).join());
 
             assertThat(refreshed).isEqualTo("after 1.10");
             assertThat(rates.get("EUR", () -> "needless")).isEqualTo(refreshed);

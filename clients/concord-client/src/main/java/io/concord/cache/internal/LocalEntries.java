@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 public interface LocalEntries {
     /** Computes the remaining time of each value in nanoseconds. It replaces the time to idle, and the time to live still applies. It runs without a lock. */
     interface Expiry {
-        /** @param leftNanos of the value that this one replaces. A put has usually evicted that value already */
+        /** Gets the remaining time of the value that this one replaces. A put has usually evicted that value already. */
         long afterWrite(Object key, Object value, long nowNanos, OptionalLong leftNanos);
 
         long afterRead(Object key, Object value, long nowNanos, long leftNanos);
@@ -22,7 +22,7 @@ public interface LocalEntries {
     interface Listener {
         void removed(Object key, Object value, long weight, DropReason reason);
 
-        /** @param next the new value, which may be the same object; null for the eviction by a put */
+        /** Gets the next value, which may be the same object. It is null for the eviction by a put. */
         void replaced(Object key, Object value, @Nullable Object next);
     }
 

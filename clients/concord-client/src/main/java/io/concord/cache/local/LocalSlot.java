@@ -96,7 +96,7 @@ public record LocalSlot(
 
     @Override
     public boolean isInMemory() {
-        return isReadable() && entries.find(named.key()) != null;
+        return entries.cache.values.mayContain(named.key()) && isReadable() && entries.find(named.key()) != null;
     }
 
     @Override

@@ -57,7 +57,7 @@ final class KeyClasses {
     }
 
     Verdict examine(Object key) {
-        if (key instanceof String || key instanceof Long || key instanceof CanonicalKey) {
+        if (key instanceof String || key instanceof Long || key instanceof Integer || key instanceof CanonicalKey) {
             return Verdict.SIMPLE;
         }
         var walk = new Walk();

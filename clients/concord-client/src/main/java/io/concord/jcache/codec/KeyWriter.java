@@ -38,7 +38,8 @@ record KeyWriter(Serial serial, Shapes shapes, Consumer<Class<?>> guarded, boole
     }
 
     String text(Object key) {
-        return text(key, 1, UnaryOperator.identity());
+        boolean isUsual = key instanceof String || key instanceof Long || key instanceof Integer;
+        return isUsual ? simple(key) : text(key, 1, UnaryOperator.identity());
     }
 
     /** Returns the common prefix of the texts of all lists that begin with these elements and have at least one more. */

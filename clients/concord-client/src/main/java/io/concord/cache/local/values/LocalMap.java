@@ -110,6 +110,11 @@ public final class LocalMap {
         return entry == null || !entry.isLive(nowNanos) || (entry.isSpared && !confirm(entry)) ? null : entry;
     }
 
+    /** Returns false if the key certainly has no entry. A miss saves the clock this way. */
+    public boolean mayContain(Object key) {
+        return byKey.containsKey(key);
+    }
+
     private boolean confirm(LocalEntry spared) {
         if (spared.matchesDigest()) {
             spared.isSpared = false;
