@@ -28,6 +28,7 @@ import io.concord.jcache.api.ResultMode;
 import io.concord.jcache.api.ResultPolicy;
 import io.concord.settings.CacheSetting;
 import io.concord.settings.NearSettings;
+import io.concord.settings.SettingLayer;
 import io.concord.settings.SettingType;
 import java.lang.reflect.Type;
 import java.util.EnumSet;
@@ -148,6 +149,15 @@ public final class CacheEngine {
                 cluster, subscription(), settings.ofLocalValues(), times, mode.onUnavailable() == OnUnavailable.STALE);
     }
 
+    /** See {@link SetupResolver#addBuilder}. */
+    public synchronized void addBuilder(SettingLayer ofBuilder) {
+        settings.addBuilder(ofBuilder);
+        if (subscription != null) {
+            var setup = settings.ofLocalValues();
+            subscription.cache().values.restart(setup.get(CacheSetting.MAX_ENTRIES), setup.localWeightMax());
+        }
+    }
+
     public int unsentEvictions() {
         return evictionRetries.count(cache.getName());
     }
@@ -162,6 +172,7 @@ public final class CacheEngine {
             made = new Subscription(
                     localCaches, entries.store().namespace(), entries.store().opening(), settings.ofLocalValues());
             entries.statistics().countEvictionsBy(made.cache()::evictions);
+            entries.statistics().countHitsBy(made.cache().hitsInStatistics::sum);
             made.cache().countIn(entries.statistics().activity());
             subscription = made;
         }

@@ -18,6 +18,7 @@ import io.concord.jcache.api.ResultPolicy;
 import io.concord.jcache.api.Values;
 import io.concord.jcache.api.VersionedValue;
 import io.concord.jcache.event.CacheListeners;
+import io.concord.jcache.local.PlainDirectCache;
 import io.concord.jcache.operation.Call;
 import io.concord.jcache.operation.Conditions;
 import io.concord.jcache.operation.JCacheIntegration;
@@ -41,11 +42,15 @@ import javax.cache.configuration.CacheEntryListenerConfiguration;
 import javax.cache.configuration.Configuration;
 import javax.cache.expiry.ExpiryPolicy;
 import javax.cache.processor.EntryProcessor;
+import org.jspecify.annotations.Nullable;
 
 /** A cache whose entries are stored in a namespace of the cluster. */
 sealed class ClusteredCache<K, V> extends SynchronousCache<K, V> implements ConcordCache<K, V> permits LocalJCache {
     final ConcordCacheManager manager;
     final CacheEngine engine;
+
+    /** Null unless the application has built this cache without a framework. */
+    volatile @Nullable PlainDirectCache direct;
 
     ClusteredCache(ConcordCacheManager manager, OpenCache<K, V> open) {
         super(open);
@@ -159,9 +164,10 @@ sealed class ClusteredCache<K, V> extends SynchronousCache<K, V> implements Conc
         closeAtOnce();
     }
 
-    /** Begins to send the delayed evictions of JCache's own calls. Returns an action that waits for them. */
+    /** Begins to send the delayed evictions of calls without a framework. Returns an action that waits for them. */
     Runnable flush() {
-        return () -> {};
+        var own = direct;
+        return own == null ? () -> {} : own.flush();
     }
 
     void closeAtOnce() {

@@ -2,6 +2,7 @@ package io.concord.jcache;
 
 import io.concord.cache.EvictionRetries;
 import io.concord.cache.internal.Availability;
+import io.concord.cache.internal.DirectCache;
 import io.concord.cache.internal.FrameworkSettings;
 import io.concord.cache.internal.MethodCaches;
 import io.concord.cache.internal.MethodTypes;
@@ -23,9 +24,11 @@ import io.concord.core.protocol.ErrorCode;
 import io.concord.core.protocol.batch.BatchOperation;
 import io.concord.jcache.api.ConcordCache;
 import io.concord.jcache.api.ConcordCaches;
+import io.concord.jcache.api.Eviction;
 import io.concord.jcache.api.Outage;
 import io.concord.jcache.api.RefusedException;
 import io.concord.jcache.codec.MethodClasses;
+import io.concord.jcache.local.PlainDirectCache;
 import io.concord.settings.CacheSetting;
 import io.concord.settings.SettingLayer;
 import io.concord.spi.EmbeddedLink;
@@ -48,10 +51,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.ToLongBiFunction;
 import java.util.stream.Stream;
 import javax.cache.Cache;
 import javax.cache.CacheException;
 import javax.cache.configuration.Configuration;
+import javax.cache.configuration.MutableConfiguration;
 import javax.cache.spi.CachingProvider;
 import org.jspecify.annotations.Nullable;
 
@@ -179,6 +184,29 @@ final class ConcordCacheManager
     public Cache<Object, Object> createCache(
             String name, Configuration<Object, Object> configuration, Map<String, String> settings) {
         return create(environment.sources(name).createdByFramework(SettingLayer.ofFramework(settings)), configuration);
+    }
+
+    // Justification: a cache of a builder has no types.
+    @SuppressWarnings("unchecked")
+    @Override
+    public synchronized ClusteredCache<Object, Object> openLocal(String name, Map<String, String> settings) {
+        var ofBuilder = SettingLayer.ofFramework(settings);
+        var known = caches.get(name);
+        var cache = (ClusteredCache<Object, Object>)
+                (known != null
+                        ? known
+                        : create(environment.sources(name).builtWith(ofBuilder), new MutableConfiguration<>()));
+        cache.engine.addBuilder(ofBuilder);
+        cache.useForResults(Eviction.UNSET, true);
+        return cache;
+    }
+
+    private DirectCache openDirect(
+            String name, Map<String, String> settings, @Nullable ToLongBiFunction<Object, Object> weigher) {
+        var cache = openLocal(name, settings);
+        var direct = new PlainDirectCache(cache, outage, weigher);
+        cache.direct = direct;
+        return direct;
     }
 
     private synchronized <K, V> Cache<K, V> create(CacheSources sources, Configuration<K, V> configuration) {
@@ -482,6 +510,9 @@ final class ConcordCacheManager
     public <T> T unwrap(Class<T> type) {
         if (type == MethodCaches.class) {
             return type.cast((MethodCaches) definitions::declareForMethods);
+        }
+        if (type == DirectCache.Source.class) {
+            return type.cast((DirectCache.Source) this::openDirect);
         }
         if (type == MethodTypes.class) {
             return type.cast((MethodTypes) methodClasses::declare);

@@ -1,5 +1,7 @@
 package io.concord.cache.internal;
 
+import io.concord.jcache.api.CachedResults;
+import io.concord.jcache.api.UnsupportedKeyException;
 import java.lang.ref.WeakReference;
 import java.util.Collection;
 import java.util.Collections;
@@ -49,6 +51,20 @@ public final class DirectMisses {
         /** Returns whether {@code put-after-miss=load} applies to a put that comes now. */
         public boolean precedesLoad() {
             return isLastRead && isRecent();
+        }
+
+        /**
+         * A pooled thread keeps the misses of earlier requests. So a later read of the key lets its put overwrite the puts of this instance.
+         * After a removal the first miss still counts, because Shiro reads the key again between its load and its put.
+         */
+        public long stampOfPut(Object key, CachedResults results, LocalEntries entries) {
+            // The stamp comes first, so that the engine sees each removal that the test does not.
+            long renewed = Math.min(lastStamp, results.stamp());
+            try {
+                return renewed <= stamp || !results.isLocal() || entries.isRemovedSince(key, stamp) ? stamp : renewed;
+            } catch (UnsupportedKeyException reportedByPut) {
+                return stamp;
+            }
         }
 
         private boolean isKeptAt(long nowNanos) {

@@ -1,5 +1,6 @@
 package io.concord.cache.internal;
 
+import io.concord.jcache.api.ConcordCache;
 import io.concord.settings.CacheOptions;
 import io.concord.settings.CacheSetting;
 import io.concord.settings.SettingLayer;
@@ -33,6 +34,14 @@ public interface FrameworkSettings {
         /** Creates a cache that knows the settings from its beginning, as its near cache needs. */
         Cache<Object, Object> createCache(
                 String name, Configuration<Object, Object> configuration, Map<String, String> settings);
+
+        /**
+         * Opens a local cache with the settings of the application's builder. They override all defaults, and yield to the properties that
+         * name the cache. A cache that is open already loses its local values.
+         *
+         * @throws IllegalStateException if a builder has opened this cache before, or a property shares its values
+         */
+        ConcordCache<Object, Object> openLocal(String name, Map<String, String> settings);
     }
 
     void accept(Map<String, String> settings);

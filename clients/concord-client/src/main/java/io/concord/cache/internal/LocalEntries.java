@@ -20,6 +20,9 @@ public interface LocalEntries {
 
     /** Learns of each value that leaves. It runs under the cache's lock while writers wait, so it must only queue the event. */
     interface Listener {
+        /** A value that weighs more than the whole cache counts as stored, and is removed at once. */
+        default void stored(Object key, Object value) {}
+
         void removed(Object key, Object value, long weight, DropReason reason);
 
         /** Gets the next value, which may be the same object. It is null for the eviction by a put. */
@@ -34,6 +37,9 @@ public interface LocalEntries {
 
     /** Returns the time until the value of a key expires; empty if there is no value. */
     OptionalLong leftNanos(Object key);
+
+    /** Returns whether a load with this stamp is outdated by more than the puts of this instance. */
+    boolean isRemovedSince(Object key, long stamp);
 
     Map<Object, Object> snapshot();
 

@@ -76,8 +76,7 @@ public final class LocalValues implements ValueStore {
             return null;
         }
         lifetimes.read(entry, now);
-        cache.hits.increment();
-        statistics.localHit();
+        (statistics.isEnabled() ? cache.hitsInStatistics : cache.hits).increment();
         return entry.value();
     }
 

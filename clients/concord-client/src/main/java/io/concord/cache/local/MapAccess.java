@@ -93,7 +93,7 @@ public record MapAccess(LocalBackend entries) implements LocalEntries {
                 changed.lastDigest(named.name().fingerprint()));
     }
 
-    /** Returns whether a load with this stamp is outdated by more than the puts of this instance. */
+    @Override
     public boolean isRemovedSince(Object key, long stamp) {
         return entries.cache.refuses(new int[0], stamp, Slot.NO_DIGEST)
                 || IntStream.of(entries.fingerprints(entries.named(key), Tags.NONE))

@@ -109,6 +109,20 @@ public record CacheSources(
                 : own;
     }
 
+    /** Adds the settings of a builder of local caches. Only the properties that name this cache override them. */
+    public CacheSources builtWith(SettingLayer settings) {
+        var all = new HashMap<>(settings.with(VALUES, Optional.of(LOCAL)).values());
+        all.replaceAll(matching(client.ofStarter(), name).values()::getOrDefault);
+        var built = with(SettingSource.CREATOR, expiryOfDefaults -> SettingLayer.EMPTY)
+                .with(ONE_CACHE, new SettingLayer(all)::with);
+        var place = built.chosen(VALUES).or(() -> built.ofPreset(VALUES)).orElseThrow();
+        if (!place.value().equals(LOCAL)) {
+            throw new IllegalStateException(
+                    "cache '" + name + "' has a builder, so its values are local; remove " + place.origin());
+        }
+        return new CacheSources(name, client, built.layers, Map.of(), TierSizes.NONE, evictableIfEmpty);
+    }
+
     boolean hasExpiry(SettingSource source) {
         return policies.containsKey(source)
                 || layer(source).find(TIME_TO_LIVE).isPresent()

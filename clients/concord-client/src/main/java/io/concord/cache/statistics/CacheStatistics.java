@@ -25,6 +25,8 @@ public final class CacheStatistics implements CacheStatisticsMXBean {
     private final CacheActivity activity;
     private volatile LongSupplier evictions = () -> 0;
     private volatile long evictionsCleared;
+    private volatile LongSupplier engineHits = () -> 0;
+    private volatile long engineHitsCleared;
     private volatile boolean enabled;
 
     public CacheStatistics() {
@@ -41,6 +43,15 @@ public final class CacheStatistics implements CacheStatisticsMXBean {
 
     public void enable(boolean on) {
         enabled = on;
+    }
+
+    public boolean isEnabled() {
+        return enabled;
+    }
+
+    /** Sets the counter of the hits of local values while statistics are enabled. */
+    public void countHitsBy(LongSupplier counter) {
+        engineHits = counter;
     }
 
     /**
@@ -111,6 +122,7 @@ public final class CacheStatistics implements CacheStatisticsMXBean {
     @Override
     public void clear() {
         evictionsCleared = evictions.getAsLong();
+        engineHitsCleared = engineHits.getAsLong();
         for (var adder : new LongAdder[] {hits, misses, puts, removals, getNanos, putNanos, removeNanos}) {
             adder.reset();
         }
@@ -118,7 +130,7 @@ public final class CacheStatistics implements CacheStatisticsMXBean {
 
     @Override
     public long getCacheHits() {
-        return hits.sum();
+        return hits.sum() + engineHits.getAsLong() - engineHitsCleared;
     }
 
     @Override

@@ -10,7 +10,6 @@ import io.concord.cache.local.MapAccess;
 import io.concord.cache.operation.NearReads;
 import io.concord.cache.setup.ExpiryRules;
 import io.concord.cache.setup.SetupResolver;
-import io.concord.cache.store.Stages;
 import io.concord.jcache.api.CachedResults;
 import io.concord.jcache.api.Outage;
 import io.concord.jcache.api.Values;
@@ -53,8 +52,8 @@ public final class LocalParts<K, V> {
     public LocalParts(CacheEngine engine, SetupResolver settings, Call<K, V> background, Outage outage) {
         this.wiring = background.wiring();
         this.locks = new KeyLocks(wiring.timeout());
-        this.policy =
-                new LocalPolicy(settings.name(), settings.mode(Optional.of(Values.LOCAL), Optional.empty()), outage);
+        this.policy = new LocalPolicy(
+                settings.name(), settings.mode(Optional.of(Values.LOCAL), Optional.empty()), outage, null);
         var setup = settings.ofLocalValues();
         var plain = JCacheIntegration.of(wiring.withoutIntegration(), background.where());
         boolean isStandard = wiring.expiry().isFixed();
@@ -140,7 +139,6 @@ public final class LocalParts<K, V> {
 
     /** Begins to send the evictions that an outage has delayed. Returns an action that waits for them. */
     public Runnable flush() {
-        var sent = Stages.of(() -> results.flush().thenApply(done -> true));
-        return () -> policy.awaitLast(sent);
+        return policy.flush(results);
     }
 }

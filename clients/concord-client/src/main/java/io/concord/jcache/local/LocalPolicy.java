@@ -1,14 +1,19 @@
 package io.concord.jcache.local;
 
 import io.concord.cache.internal.Availability;
+import io.concord.cache.store.Stages;
+import io.concord.jcache.api.CachedResults;
 import io.concord.jcache.api.Outage;
 import io.concord.jcache.api.ResultMode;
 import io.concord.jcache.api.UndecodableException;
 import io.concord.jcache.api.UnsupportedKeyException;
 import io.concord.spi.Failures;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.ToLongBiFunction;
+import org.jspecify.annotations.Nullable;
 
 /** Decides which failures reach the caller of a local cache. JCache has no transactions. */
 final class LocalPolicy implements Availability.Policy {
@@ -16,9 +21,11 @@ final class LocalPolicy implements Availability.Policy {
 
     private final String name;
     private final Availability availability;
+    private final @Nullable ToLongBiFunction<Object, Object> weigher;
     private final AtomicBoolean hasWarned = new AtomicBoolean();
 
-    LocalPolicy(String name, ResultMode mode, Outage outage) {
+    LocalPolicy(String name, ResultMode mode, Outage outage, @Nullable ToLongBiFunction<Object, Object> weigher) {
+        this.weigher = weigher;
         this.name = name;
         this.availability = new Availability(name, mode, outage);
     }
@@ -26,6 +33,11 @@ final class LocalPolicy implements Availability.Policy {
     @Override
     public Availability availability() {
         return availability;
+    }
+
+    @Override
+    public OptionalLong weight(Object key, Object value) {
+        return weigher == null ? OptionalLong.empty() : OptionalLong.of(weigher.applyAsLong(key, value));
     }
 
     @Override
@@ -67,8 +79,13 @@ final class LocalPolicy implements Availability.Policy {
         }
     }
 
-    /** Waits for the last evictions before the cache closes. Never throws. */
-    void awaitLast(CompletionStage<?> evictions) {
+    /** Begins to send the last evictions before the cache closes. Returns an action that waits for them, and never throws. */
+    Runnable flush(CachedResults results) {
+        var sent = Stages.of(() -> results.flush().thenApply(done -> true));
+        return () -> awaitLast(sent);
+    }
+
+    private void awaitLast(CompletionStage<?> evictions) {
         try {
             evictions.toCompletableFuture().join();
         } catch (CompletionException e) {

@@ -1,9 +1,7 @@
 package io.concord.jcache.local;
 
-import io.concord.cache.internal.DirectMisses;
 import io.concord.cache.store.Stages;
 import io.concord.jcache.api.ConcordCacheException;
-import io.concord.jcache.api.UnsupportedKeyException;
 import io.concord.jcache.operation.WriteThrough;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -222,29 +220,15 @@ public record LocalWrites<K, V>(LocalParts<K, V> cache) {
         }
         var stored = miss == null || stampOfWriter != UNCHECKED
                 ? store(key, value, stampOfWriter, false)
-                : store(key, value, stampOf(key, miss), cache.putAfterMissIsLoad && miss.precedesLoad());
+                : store(
+                        key,
+                        value,
+                        miss.stampOfPut(key, cache.results, cache.contents),
+                        cache.putAfterMissIsLoad && miss.precedesLoad());
         if (Boolean.TRUE.equals(stored.answer())) {
             cache.wiring.statistics().localPut();
         }
         return stored.write();
-    }
-
-    /**
-     * A pooled thread keeps the misses of earlier requests. So a later read of the key lets its put overwrite the puts of this instance.
-     * After a removal the first miss still counts, because Shiro reads the key again between its load and its put.
-     */
-    private long stampOf(K key, DirectMisses.Miss miss) {
-        // The stamp comes first, so that the engine sees each removal that the test does not.
-        long renewed = Math.min(miss.lastStamp(), cache.results.stamp());
-        try {
-            return renewed <= miss.stamp()
-                            || !cache.results.isLocal()
-                            || cache.contents.isRemovedSince(key, miss.stamp())
-                    ? miss.stamp()
-                    : renewed;
-        } catch (UnsupportedKeyException reportedByPut) {
-            return miss.stamp();
-        }
     }
 
     /** The answer is false for a new entry that expires at once. */

@@ -39,6 +39,10 @@ public final class LeasedValues implements NearCacheStatistics {
 
     public final LocalMap values;
     public final LongAdder hits = new LongAdder();
+
+    /** The further hits, which the statistics of JSR-107 count, too. So each hit changes only one counter. */
+    public final LongAdder hitsInStatistics = new LongAdder();
+
     public final LongAdder staleHits = new LongAdder();
     public final ChangedKeys changed = new ChangedKeys();
     public final StateSigns signs = new StateSigns(changed);
@@ -315,7 +319,7 @@ public final class LeasedValues implements NearCacheStatistics {
     }
 
     public void countIn(CacheActivity activity) {
-        activity.include(Count.HITS, hits::sum);
+        activity.include(Count.HITS, this::localHits);
         activity.includeDrops(values::drops);
     }
 
@@ -331,7 +335,7 @@ public final class LeasedValues implements NearCacheStatistics {
 
     @Override
     public long localHits() {
-        return hits.sum();
+        return hits.sum() + hitsInStatistics.sum();
     }
 
     @Override

@@ -21,7 +21,7 @@ public final class LocalMap {
 
     private static final int EXPIRIES_PER_PUT_MAX = 64;
 
-    private final long entriesMax;
+    private long entriesMax;
     private final Map<Object, LocalEntry> byKey = new ConcurrentHashMap<>();
 
     private final EvictionOrder<LocalEntry> order = new EvictionOrder<>();
@@ -64,6 +64,13 @@ public final class LocalMap {
     /** Call it before the first put. */
     public synchronized void listen(LocalEntries.Listener own) {
         listener = own;
+    }
+
+    /** Removes all entries, and changes the limits. */
+    public synchronized void restart(long newEntriesMax, long newWeightMax) {
+        clear();
+        entriesMax = newEntriesMax;
+        weightMax = newWeightMax;
     }
 
     /** Counts the values beyond the heap tier against the budget of all caches. Call it before the first put. */
@@ -143,6 +150,10 @@ public final class LocalMap {
 
     private synchronized boolean store(LocalEntry entry, long nowNanos, Predicate<@Nullable LocalEntry> allowed) {
         removeExpired(nowNanos, EXPIRIES_PER_PUT_MAX);
+        if (entry.weight > weightMax && listener != null) {
+            reportStored(entry);
+            report(entry, DropReason.SIZE);
+        }
         var old = byKey.get(entry.key);
         if (entriesMax <= 0
                 || entry.weight > weightMax
@@ -164,7 +175,14 @@ public final class LocalMap {
             drop(order.victim(), DropReason.SIZE);
         }
         link(entry);
+        reportStored(entry);
         return true;
+    }
+
+    private void reportStored(LocalEntry entry) {
+        if (listener != null) {
+            listener.stored(entry.key, DerivedValue.plain(entry.value));
+        }
     }
 
     private void reportReplaced(LocalEntry old, LocalEntry next, long nowNanos) {
