@@ -337,6 +337,14 @@ public record CacheSettings(
         return settings;
     }
 
+    /** Leaves size and expiry to a builder of the application. Its cache shows the keys, so they get no prefix. */
+    CacheSettings forBuilder() {
+        return expiring(Optional.empty(), Optional.empty())
+                .withKeyPrefix("")
+                .withValues(Values.LOCAL)
+                .changed(copy -> copy.eviction = Eviction.UNSET);
+    }
+
     /** Returns the settings that decide how the client builds a cache. */
     Map<String, String> atCreation() {
         var early = new HashMap<>(others);

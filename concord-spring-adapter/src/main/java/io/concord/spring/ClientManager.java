@@ -85,6 +85,18 @@ final class ClientManager {
         return cache;
     }
 
+    /** See {@link FrameworkSettings.OfManager#openLocal}. */
+    ConcordCache<Object, Object> openLocal(String name, Map<String, String> settings, boolean statistics) {
+        var cache = manager.unwrap(FrameworkSettings.OfManager.class).openLocal(name, settings);
+        created.add(cache);
+        if (statistics) {
+            manager.enableStatistics(name, true);
+        }
+        // A manager that is no bean has not asked for the stamp that its first transactions need.
+        manager.unwrap(ConcordCaches.class).prepareForTransactions();
+        return cache;
+    }
+
     private Cache<Object, Object> create(String name, CacheSettings settings, boolean statistics) {
         var expiry = settings.expiry().orElseGet(EternalExpiryPolicy::factoryOf);
         creating.put(name, settings);

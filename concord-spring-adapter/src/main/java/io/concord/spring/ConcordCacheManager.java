@@ -1,5 +1,6 @@
 package io.concord.spring;
 
+import io.concord.cache.internal.DirectCache;
 import io.concord.cache.internal.OutageSource;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CacheTransaction.Outcome;
@@ -20,6 +21,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.ToLongBiFunction;
 import java.util.stream.Stream;
 import javax.cache.CacheManager;
 import org.jspecify.annotations.Nullable;
@@ -211,9 +213,37 @@ public class ConcordCacheManager extends AbstractTransactionSupportingCacheManag
         return new TableChanges(open(TableChanges.CACHE).methods);
     }
 
+    /** Returns an internal interface for another module of Concord. Not for applications. */
+    public <T> T unwrap(Class<T> type) {
+        if (type != DirectCache.Source.class) {
+            throw new IllegalArgumentException("a ConcordCacheManager cannot be unwrapped to " + type.getName());
+        }
+        return type.cast((DirectCache.Source) this::openDirect);
+    }
+
+    private DirectCache openDirect(
+            String name, Map<String, String> settings, @Nullable ToLongBiFunction<Object, Object> weigher) {
+        given.addBuilt(name);
+        var entries = client().openLocal(name, settings, given.hasStatistics());
+        var cache = new ConcordSpringCache(
+                new MethodCache(entries, given.settings(name), outage(), given.hooksWith(weigher)),
+                given.continuations());
+        if (opened.putIfAbsent(name, cache) != null) {
+            // A cache with properties of its own has opened at the start. That view keeps the name and the meters.
+            opened.put(name + " of a builder", cache);
+        }
+        // Tells the creation listeners.
+        getCache(name);
+        return new SpringDirectCache(cache);
+    }
+
     /** Returns the caches that are open now. */
     public List<ConcordSpringCache> getConcordCaches() {
-        return List.copyOf(opened.values());
+        return opened.entrySet().stream()
+                .filter(named ->
+                        named.getKey().equals(named.getValue().getNativeCache().getName()))
+                .map(Map.Entry::getValue)
+                .toList();
     }
 
     /**

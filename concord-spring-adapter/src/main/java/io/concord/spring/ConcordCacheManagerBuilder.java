@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ForkJoinPool;
 import java.util.function.Function;
@@ -35,6 +36,7 @@ public final class ConcordCacheManagerBuilder {
     private final Map<String, CacheSettings> settings = new LinkedHashMap<>();
     private final Map<String, UnaryOperator<CacheSettings>> patterns = new LinkedHashMap<>();
     private final Map<String, ToLongBiFunction<Object, Object>> weighers = new LinkedHashMap<>();
+    private final Set<String> built = ConcurrentHashMap.newKeySet();
     private final SimilarNames similar = new SimilarNames();
     private CacheSettings defaults = CacheSettings.DEFAULTS;
     private @Nullable Executor continuations;
@@ -193,12 +195,20 @@ public final class ConcordCacheManagerBuilder {
         return names;
     }
 
+    /** Notes a cache that gets its size and expiry from a builder of the application. Any thread may call this. */
+    void addBuilt(String name) {
+        built.add(name);
+    }
+
     CacheSettings settings(String name) {
         var found = defaults;
         for (var pattern : CachePatterns.matching(patterns.keySet(), name)) {
             found = Objects.requireNonNull(patterns.get(pattern)).apply(found);
         }
         found = settings.getOrDefault(name, found);
+        if (built.contains(name)) {
+            return found.forBuilder();
+        }
         if (name.equals(TableChanges.CACHE)) {
             var ofTables = CacheSettings.DEFAULTS.withValues(Values.LOCAL);
             return found.onUnavailableSet() ? ofTables.withOnUnavailable(found.onUnavailable()) : ofTables;
@@ -220,12 +230,16 @@ public final class ConcordCacheManagerBuilder {
     boolean allows(String name) {
         return creatingOnDemand
                 || names.contains(name)
+                || built.contains(name)
                 || CachePatterns.find(patterns, name).isPresent();
     }
 
     MethodCache.Hooks hooksOf(String name) {
-        return new MethodCache.Hooks(
-                tagResolver, CachePatterns.find(weighers, name).orElse(null), follower, observations);
+        return hooksWith(CachePatterns.find(weighers, name).orElse(null));
+    }
+
+    MethodCache.Hooks hooksWith(@Nullable ToLongBiFunction<Object, Object> weigher) {
+        return new MethodCache.Hooks(tagResolver, weigher, follower, observations);
     }
 
     Executor continuations() {

@@ -45,7 +45,7 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
     private final boolean declaresLoads;
 
     /** Null unless the values are local, and a hit is neither verified nor checked against the database. */
-    private final @Nullable LocalHits hits;
+    final @Nullable LocalHits hits;
 
     private final Retrievals retrievals;
     private final UnwrappedAdvice unwrapped = new UnwrappedAdvice();
@@ -208,6 +208,16 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
                             : verified(call, check, key, valueLoader));
         } catch (LoadFailure e) {
             throw new ValueRetrievalException(key, valueLoader, e.getCause());
+        }
+    }
+
+    /** Like {@link #get(Object, Callable)}, for a caller that refreshes values itself, and expects its loader's own exception. */
+    Object readOrLoad(Object key, Callable<Object> loader) {
+        try {
+            var check = HitCheck.sample(methods, key, null);
+            return check == null ? methods.in(null).get(key, () -> loaded(loader)) : verified(null, check, key, loader);
+        } catch (LoadFailure e) {
+            throw Stages.unchecked(Objects.requireNonNull(e.getCause()));
         }
     }
 

@@ -44,6 +44,10 @@ final class MethodCache implements Availability.Policy, ObservedWait.Source, Dat
     final ConcordCache<Object, Object> entries;
     final CacheSettings settings;
     final CachedResults results;
+
+    /** Like {@link #results}, without the checks of {@code follow-database}. */
+    final CachedResults stored;
+
     final boolean putAfterMissIsLoad;
     final boolean keepsPuts;
     final boolean refreshes;
@@ -62,7 +66,7 @@ final class MethodCache implements Availability.Policy, ObservedWait.Source, Dat
     private final AtomicBoolean hasWarnedOfRollback = new AtomicBoolean();
 
     private final List<MethodCache> alone = List.of(this);
-    private final CachedResults stored;
+
     private final TagResolver resolver;
     private final ObservedWait.Registry observations;
     private final @Nullable ToLongBiFunction<Object, Object> weigher;
@@ -97,7 +101,7 @@ final class MethodCache implements Availability.Policy, ObservedWait.Source, Dat
         this.putAfterMissIsLoad = results instanceof LocalHits.Source source && source.putAfterMissIsLoad();
         if (weigher != null
                 && (stored.localState().isEmpty()
-                        || settings.eviction().maxBytes().orElse(0L) == 0)) {
+                        || settings.asAppliedBy(entries).eviction().maxBytes().orElse(0L) == 0)) {
             LOG.log(Level.WARNING, "the weigher of cache '" + name + "' needs values=local and a max-size");
         }
     }

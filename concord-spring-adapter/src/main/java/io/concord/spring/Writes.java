@@ -162,7 +162,7 @@ record Writes(
     }
 
     /** An estimated start would turn too many puts into evictions, so the put then counts from its call. */
-    private OptionalLong stampInTransaction() {
+    OptionalLong stampInTransaction() {
         var transaction = DatabaseWork.transaction();
         if (transaction == null || !transaction.defers()) {
             return OptionalLong.empty();

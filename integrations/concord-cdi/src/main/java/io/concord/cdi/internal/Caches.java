@@ -1,5 +1,7 @@
 package io.concord.cdi.internal;
 
+import io.concord.cache.internal.DirectCache;
+import io.concord.cache.internal.FrameworkSettings;
 import io.concord.cache.internal.MethodCaches;
 import io.concord.cache.internal.OutageSource;
 import io.concord.cdi.NamedCache;
@@ -21,6 +23,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.ToLongBiFunction;
 import javax.cache.Cache;
 import javax.cache.CacheException;
 import javax.cache.CacheManager;
@@ -29,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Opens the caches that the application injects or names in annotations. */
 @ApplicationScoped
-public class Caches {
+public class Caches implements DirectCache.Source {
     private final Set<String> created = ConcurrentHashMap.newKeySet();
     private final Map<Cache<?, ?>, MethodCache> ofMethods = new ConcurrentHashMap<>();
     private final Map<CacheManager, Outage> outages = new ConcurrentHashMap<>();
@@ -98,11 +101,21 @@ public class Caches {
     MethodCache forMethods(Cache<?, ?> cache) {
         var concord = ofConcord(cache);
         var known = ofMethods.get(concord);
-        if (known != null) {
-            return known;
-        }
+        return known != null ? known : open(concord, null);
+    }
+
+    @Override
+    public DirectCache openDirect(
+            String name, Map<String, String> settings, @Nullable ToLongBiFunction<Object, Object> weigher) {
+        var cache = manager.unwrap(FrameworkSettings.OfManager.class).openLocal(name, settings);
+        // An earlier view lacks the settings of the builder.
+        ofMethods.remove(cache);
+        return open(cache, weigher).new Direct();
+    }
+
+    private MethodCache open(ConcordCache<Object, Object> concord, @Nullable ToLongBiFunction<Object, Object> weigher) {
         ofMethods.keySet().removeIf(Cache::isClosed);
-        concord.useForResults(Eviction.UNSET, created.contains(cache.getName()));
+        concord.useForResults(Eviction.UNSET, created.contains(concord.getName()));
         outages.keySet().removeIf(CacheManager::isClosed);
         var outage = outages.computeIfAbsent(concord.getCacheManager(), owner -> {
             // A resolver can have a manager of its own.
@@ -114,7 +127,8 @@ public class Caches {
                 absent -> new MethodCache(
                         concord,
                         OptionalApi.TRANSACTIONS.isPresent() ? JtaTransactions.of(beans) : Transactions.NONE,
-                        outage));
+                        outage,
+                        weigher));
         used.fire(new Used(concord, opened));
         return opened;
     }

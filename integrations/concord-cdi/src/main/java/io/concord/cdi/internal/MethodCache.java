@@ -1,6 +1,7 @@
 package io.concord.cdi.internal;
 
 import io.concord.cache.internal.Availability;
+import io.concord.cache.internal.DirectCache;
 import io.concord.cache.internal.KeptPuts;
 import io.concord.cache.internal.MethodResults;
 import io.concord.cache.internal.Refresh;
@@ -26,6 +27,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.ToLongBiFunction;
+import java.util.function.UnaryOperator;
 import javax.cache.integration.CacheWriterException;
 import org.jspecify.annotations.Nullable;
 
@@ -40,10 +43,16 @@ final class MethodCache implements Availability.Policy {
     private final Transactions transactions;
 
     private final CachedResults results;
+    private final @Nullable ToLongBiFunction<Object, Object> weigher;
     private final AtomicLong unstored = new AtomicLong();
     private final AtomicLong warnedMinute = new AtomicLong(Long.MIN_VALUE);
 
-    MethodCache(ConcordCache<Object, Object> cache, Transactions transactions, Outage outage) {
+    MethodCache(
+            ConcordCache<Object, Object> cache,
+            Transactions transactions,
+            Outage outage,
+            @Nullable ToLongBiFunction<Object, Object> weigher) {
+        this.weigher = weigher;
         this.name = cache.getName();
         this.availability = new Availability(name, cache.resultMode(Optional.empty(), Optional.empty()), outage);
         this.transactions = transactions;
@@ -218,6 +227,48 @@ final class MethodCache implements Availability.Policy {
         }
     }
 
+    /** The calls of a cache that the application has built. */
+    final class Direct implements DirectCache {
+        @Override
+        public CachedResults engine() {
+            return results.in(context());
+        }
+
+        @Override
+        public CallContext context() {
+            return MethodCache.this.context(Object.class);
+        }
+
+        @Override
+        public <T> Loaded<T> load(Supplier<T> loader) {
+            var nested = LOADING.get();
+            LOADING.set(true);
+            try {
+                return new Loaded<>(loader.get(), UnaryOperator.identity());
+            } finally {
+                LOADING.set(nested);
+            }
+        }
+
+        @Override
+        public OptionalLong beginPuts() {
+            return transactions.current() == null
+                    ? OptionalLong.empty()
+                    : OptionalLong.of(begin(new CacheTransaction(), false, true).stamp);
+        }
+
+        @Override
+        public void change(Function<CachedResults, CompletionStage<?>> changes) {
+            var call = context();
+            var transaction = call.transaction();
+            if (transaction == null) {
+                await(changes.apply(results.in(call)));
+            } else {
+                transaction.write(false, () -> changes.apply(results.in(call)), MethodCache.this::await);
+            }
+        }
+    }
+
     private void await(CompletionStage<?> write) {
         try {
             awaited(write).toCompletableFuture().join();
@@ -257,6 +308,11 @@ final class MethodCache implements Availability.Policy {
         } finally {
             LOADING.set(nested);
         }
+    }
+
+    @Override
+    public OptionalLong weight(Object key, Object value) {
+        return weigher == null ? OptionalLong.empty() : OptionalLong.of(weigher.applyAsLong(key, value));
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.concord.spring.boot;
 import io.concord.jcache.api.CachePatterns;
 import io.concord.jcache.api.ConcordCaches;
 import io.concord.spi.Suspendable;
+import io.concord.spring.boot.internal.cache.Managers;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
@@ -67,7 +68,8 @@ final class JCacheSettings implements BeanPostProcessor, PriorityOrdered, SmartI
             warn(
                     settings("spring.cache.jcache.config"),
                     "Concord is the cache manager; use concord.cache, or set spring.cache.type=jcache to read a file of Ehcache 3");
-        } else if (settings(ConcordCacheProperties.PREFIX).findAny().isPresent()) {
+        } else if (settings(ConcordCacheProperties.PREFIX).findAny().isPresent()
+                && !beans.getBean(Managers.class).hasSpareCaches()) {
             warnWithoutSpringManager();
         }
     }

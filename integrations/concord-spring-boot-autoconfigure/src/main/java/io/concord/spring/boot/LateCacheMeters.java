@@ -31,6 +31,7 @@ final class LateCacheMeters implements SmartInitializingSingleton {
 
     @Override
     public void afterSingletonsInstantiated() {
+        beans.getBeanProvider(Managers.class).ifUnique(managers -> managers.listenToSpare(this::bindWithoutBoot));
         Managers.all(beans).forEach((beanName, member) -> {
             var tag = managerTag(beanName);
             if (member.manager() instanceof ConcordCacheManager manager && beans.containsBean(beanName)) {
@@ -46,6 +47,12 @@ final class LateCacheMeters implements SmartInitializingSingleton {
                 });
             }
         });
+    }
+
+    /** Without a cache manager among the beans, Boot binds no caches. */
+    private void bindWithoutBoot(ConcordSpringCache cache) {
+        var tags = Tags.of(managerTag("concord")).and("name", cache.getName());
+        beans.getBeanProvider(MeterRegistry.class).ifUnique(new ConcordCacheMeters(cache, tags)::bindTo);
     }
 
     /** Adds the meters that Boot's meters for JCache lack. */

@@ -2,10 +2,13 @@ package io.concord.spring.boot.internal.cache;
 
 import io.concord.spi.Suspendable;
 import io.concord.spring.ConcordCacheManager;
+import io.concord.spring.ConcordSpringCache;
 import io.concord.spring.internal.ManagerBeans;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.springframework.beans.factory.BeanFactory;
@@ -22,7 +25,9 @@ public class Managers implements DisposableBean, Suspendable {
 
     private final ConfigurableListableBeanFactory beans;
     private final SingletonSupplier<ConcordCacheManager> spare;
+    private final CompletableFuture<Consumer<ConcordSpringCache>> spareListener = new CompletableFuture<>();
     private volatile boolean hasSpare;
+    private volatile boolean hasSpareCaches;
 
     /** @param builder builds a manager with the starter's settings */
     public Managers(ConfigurableListableBeanFactory beans, Supplier<ConcordCacheManager> builder) {
@@ -34,6 +39,10 @@ public class Managers implements DisposableBean, Suspendable {
             // The manager then stays open until the application's beans are destroyed.
             built.setBeanFactory(beans);
             built.setBeanName(BEAN);
+            built.addCreationListener(cache -> {
+                hasSpareCaches = true;
+                spareListener.thenAccept(listener -> listener.accept(cache));
+            });
             hasSpare = true;
             return built;
         });
@@ -75,6 +84,16 @@ public class Managers implements DisposableBean, Suspendable {
     /** Returns the manager of the context. If there is none, Hibernate and the follower of a database get one of their own. */
     public ConcordCacheManager real() {
         return unique(beans).orElseGet(spare::obtain);
+    }
+
+    /** Sets the one listener for the earlier and later caches that the application builds with a manager that is no bean. */
+    public void listenToSpare(Consumer<ConcordSpringCache> listener) {
+        spareListener.complete(listener);
+    }
+
+    /** Returns whether the application has built a cache with a manager that is no bean. */
+    public boolean hasSpareCaches() {
+        return hasSpareCaches;
     }
 
     @Override

@@ -1,0 +1,85 @@
+package io.concord.spring;
+
+import static java.util.Objects.requireNonNull;
+
+import io.concord.cache.internal.DirectCache;
+import io.concord.cache.internal.LocalHits;
+import io.concord.jcache.api.CachedResults;
+import io.concord.jcache.api.CallContext;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+
+/** Gives a cache that the application has built the rules for direct calls of a Spring cache. */
+record SpringDirectCache(ConcordSpringCache cache) implements DirectCache {
+    @Override
+    public CachedResults engine() {
+        return cache.methods.stored;
+    }
+
+    @Override
+    public CachedResults results() {
+        return cache.methods.in(null);
+    }
+
+    @Override
+    public LocalHits hits() {
+        var hits = cache.hits;
+        return key -> hits == null || FollowedLoads.current() != null ? null : hits.find(key);
+    }
+
+    @Override
+    public CallContext context() {
+        return cache.methods;
+    }
+
+    @Override
+    public Object get(Object key, Supplier<Object> loader) {
+        return cache.readOrLoad(key, loader::get);
+    }
+
+    @Override
+    public <T> Loaded<T> load(Supplier<T> loader) {
+        var follower = cache.methods.follower;
+        Supplier<T> marked = () -> requireNonNull(LoadingThreads.during(loader::get));
+        if (follower == null) {
+            return new Loaded<>(marked.get(), UnaryOperator.identity());
+        }
+        var result = new AtomicReference<T>();
+        var basis = new AtomicReference<DatabaseFollower.Basis>();
+        FollowedLoads.record(
+                follower,
+                true,
+                () -> {
+                    result.set(marked.get());
+                    return result.get() instanceof CompletableFuture<?> future
+                            ? future
+                            : CompletableFuture.completedFuture(result.get());
+                },
+                basis::set);
+        return new Loaded<>(
+                requireNonNull(result.get()), value -> new FollowedValues.Followed(value, requireNonNull(basis.get())));
+    }
+
+    @Override
+    public boolean followsDatabase() {
+        return cache.methods.follower != null;
+    }
+
+    @Override
+    public OptionalLong beginPuts() {
+        cache.methods.watchDirectPut(false);
+        return cache.writes.stampInTransaction();
+    }
+
+    @Override
+    public void change(Function<CachedResults, CompletionStage<?>> changes) {
+        cache.writes.send(new Writes.Write(null, Writes.Kind.EVICTION, null, changes), false, (handler, failure) -> {
+            throw failure;
+        });
+    }
+}
