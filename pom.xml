@@ -47,6 +47,7 @@
     <module>integrations/concord-spring-boot-autoconfigure</module>
     <module>integrations/concord-spring-boot-starter</module>
     <module>integrations/concord-jdbc</module>
+    <module>integrations/concord-caffeine</module>
     <module>integrations/concord-spring-session</module>
     <module>integrations/concord-spring-cloud</module>
     <module>integrations/concord-spring-integration-6</module>

@@ -27,6 +27,11 @@
       </dependency>
       <dependency>
         <groupId>io.concord</groupId>
+        <artifactId>concord-caffeine</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.concord</groupId>
         <artifactId>concord-cdi</artifactId>
         <version>${project.version}</version>
       </dependency>

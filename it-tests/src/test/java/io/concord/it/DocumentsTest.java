@@ -282,6 +282,7 @@ class DocumentsTest {
             strings = {
                 "docs/reference/spring-caches.md",
                 "docs/reference/spring-session.md",
+                "docs/caches/caffeine.md",
                 "docs/caches/sessions.md",
                 "docs/coordination/spring-coordination.md"
             })

@@ -24,8 +24,11 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class GuideExamplesIT {
     /** These pages need further libraries. {@link DocumentsTest} and {@link OutsideProjectsIT} find their examples in other modules. */
-    private static final Set<String> COMPILED_ELSEWHERE =
-            Set.of("docs/caches/sessions.md", "docs/coordination/spring-coordination.md", "docs/start/testing.md");
+    private static final Set<String> COMPILED_ELSEWHERE = Set.of(
+            "docs/caches/caffeine.md",
+            "docs/caches/sessions.md",
+            "docs/coordination/spring-coordination.md",
+            "docs/start/testing.md");
 
     private static final Pattern DECLARATIONS = Pattern.compile("@|(public|void|class|record) ");
 

@@ -27,6 +27,7 @@ import java.util.stream.Stream;
 final class JavaApi {
     /** The package with the public API of each module. It includes all subpackages that are not {@link #INTERNAL}. */
     private static final Map<String, String> MODULES = Map.ofEntries(
+            Map.entry("concord-caffeine", "io.concord"),
             Map.entry("concord-cdi", "io.concord"),
             Map.entry("concord-client", "io.concord"),
             Map.entry("concord-config", "io.concord"),
@@ -54,6 +55,7 @@ final class JavaApi {
             "io.concord.cache.statistics",
             "io.concord.cache.store",
             "io.concord.cache.internal.sql",
+            "io.concord.caffeine.ConcordCaffeineExtension",
             "io.concord.cdi.internal",
             "io.concord.client.internal",
             "io.concord.client.internal.call",

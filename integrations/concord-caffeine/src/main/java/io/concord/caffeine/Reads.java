@@ -1,0 +1,207 @@
+package io.concord.caffeine;
+
+import static java.util.Objects.requireNonNull;
+
+import com.github.benmanes.caffeine.cache.stats.StatsCounter;
+import io.concord.cache.internal.DirectMisses;
+import io.concord.cache.internal.LocalHits;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the values of one cache, and loads the missing ones. A load sends no message. Thread-safe. */
+// Justification: the cache has only the values that its typed methods have stored.
+@SuppressWarnings("unchecked")
+final class Reads<K, V> {
+    private final OpenCache cache;
+    private final Refreshes<K, V> refreshes;
+
+    // A hit reads these, so it saves the way through the cache.
+    private final LocalHits hits;
+    private final StatsCounter stats;
+    private final DirectMisses misses;
+    private final boolean notesEachHit;
+
+    /** Tells a bulk read that its loader can only load single keys. */
+    static final class NoBulkLoad extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        NoBulkLoad() {
+            super(null, null, false, false);
+        }
+    }
+
+    Reads(OpenCache cache, Refreshes<K, V> refreshes) {
+        this.cache = cache;
+        this.refreshes = refreshes;
+        this.hits = cache.framework.hits();
+        this.stats = cache.options.stats();
+        this.misses = cache.misses;
+        this.notesEachHit = cache.putAfterMissIsLoad;
+    }
+
+    @Nullable V get(K key, Function<? super K, ? extends @Nullable V> loader) {
+        var value = hits.find(requireNonNull(key, "key"));
+        return value != null ? hit(key, value, stats) : readOrLoad(key, loader, stats);
+    }
+
+    private V hit(K key, Object value, StatsCounter counter) {
+        counter.recordHits(1);
+        if (notesEachHit || misses.mayBeOvertaken(key)) {
+            misses.hit(key);
+        }
+        return (V) value;
+    }
+
+    private @Nullable Object afterPut(K key) {
+        if (!cache.hasPuts) {
+            return null;
+        }
+        synchronized (cache.monitorOf(key)) {
+            return hits.find(key);
+        }
+    }
+
+    private @Nullable V readOrLoad(K key, Function<? super K, ? extends @Nullable V> loader, StatsCounter counter) {
+        var put = afterPut(key);
+        if (put != null) {
+            return hit(key, put, counter);
+        }
+        return cache.removals.<@Nullable V>during(() -> {
+            var load = new SingleLoad<K>(cache, key, loader, counter);
+            var value = load.readOrRun();
+            return value == null || load.hasRun() ? (V) value : hit(key, refreshes.afterHit(key, (V) value), counter);
+        });
+    }
+
+    /** After a miss, this thread's next put of the key may be a load. */
+    @Nullable V getIfPresent(K key, StatsCounter counter) {
+        var value = read(requireNonNull(key, "key"), counter);
+        if (value == null) {
+            misses.missed(key, cache.framework.engine().stamp());
+        }
+        return value;
+    }
+
+    private @Nullable V read(K key, StatsCounter counter) {
+        var value = hits.find(key);
+        value = value != null ? value : afterPut(key);
+        if (value != null) {
+            return hit(key, value, counter);
+        }
+        value = cache.framework.results().get(key);
+        if (value == null) {
+            counter.recordMisses(1);
+            return null;
+        }
+        return hit(key, refreshes.afterHit(key, (V) value), counter);
+    }
+
+    /** Like {@link #getIfPresent}, but counts no use and starts no refresh. */
+    @Nullable V peek(K key) {
+        var value = cache.peek(requireNonNull(key, "key"));
+        if (value == null) {
+            misses.missed(key, cache.framework.engine().stamp());
+        } else {
+            misses.hit(key);
+        }
+        return (V) value;
+    }
+
+    /** Makes a change, and returns the value that this instance had. If the read fails in an outage, the engine still gets the change. */
+    @Nullable V before(K key, Runnable change) {
+        try {
+            return (V) cache.peek(requireNonNull(key, "key"));
+        } finally {
+            change.run();
+        }
+    }
+
+    Map<K, V> snapshot() {
+        return collect((Set<K>) cache.entries.snapshot().keySet(), key -> (V) cache.peek(key));
+    }
+
+    Map<K, V> getAllPresent(Set<K> keys) {
+        var found = collect(keys, key -> read(key, stats));
+        if (found.size() < keys.size()) {
+            misses.missedAll(without(keys, found), cache.framework.engine().stamp());
+        }
+        return found;
+    }
+
+    /** If a load fails, the keys after it count as misses. */
+    Map<K, V> getEach(Set<K> keys, Function<? super K, ? extends @Nullable V> loader) {
+        var left = new AtomicInteger(keys.size());
+        try {
+            return collect(keys, key -> {
+                left.decrementAndGet();
+                return get(key, loader);
+            });
+        } finally {
+            stats.recordMisses(left.get());
+        }
+    }
+
+    /** @param single loads each missing key after a {@link NoBulkLoad} */
+    Map<K, V> getAll(
+            Set<K> keys,
+            Function<? super Set<K>, ? extends Map<? extends K, ? extends V>> loader,
+            Function<K, @Nullable V> single) {
+        var found = collect(keys, key -> read(key, stats));
+        if (found.size() == keys.size()) {
+            return found;
+        }
+        var missing = without(keys, found);
+        var loaded = cache.removals.<Map<? extends K, ? extends V>>during(() -> {
+            long since = System.nanoTime();
+            try {
+                var all = loadAll(missing, loader);
+                countBulkLoad(!all.isEmpty(), since);
+                return all;
+            } catch (NoBulkLoad e) {
+                return collect(missing, key -> readOrLoad(key, single, StatsCounter.disabledStatsCounter()));
+            } catch (Throwable e) {
+                countBulkLoad(false, since);
+                throw e;
+            }
+        });
+        return collect(keys, key -> missing.contains(key) ? loaded.get(key) : found.get(key));
+    }
+
+    private void countBulkLoad(boolean hasValues, long sinceNanos) {
+        cache.countLoad(hasValues, sinceNanos);
+        cache.framework.engine().countLoad(sinceNanos);
+    }
+
+    private Map<? extends K, ? extends V> loadAll(
+            Set<K> keys, Function<? super Set<K>, ? extends Map<? extends K, ? extends V>> loader) {
+        keys.forEach(misses::forget);
+        long stamp = cache.framework.engine().stamp();
+        var loaded = cache.framework.<Map<? extends K, ? extends V>>load(
+                () -> requireNonNull(loader.apply(keys), "the loaded map"));
+        loaded.result()
+                .forEach((key, value) -> cache.fill(
+                        requireNonNull(key, "a loaded key"),
+                        loaded.toStore().apply(requireNonNull(value, "a loaded value")),
+                        stamp));
+        return loaded.result();
+    }
+
+    private Set<K> without(Set<K> keys, Map<K, V> found) {
+        var missing = new LinkedHashSet<>(keys);
+        missing.removeAll(found.keySet());
+        return Collections.unmodifiableSet(missing);
+    }
+
+    /** Keeps the order of the keys, and leaves out those without a value. */
+    static <K, V> Map<K, V> collect(Set<K> keys, Function<K, @Nullable V> values) {
+        var found = new LinkedHashMap<K, V>();
+        keys.forEach(key -> found.computeIfAbsent(key, values));
+        return Collections.unmodifiableMap(found);
+    }
+}
