@@ -165,12 +165,14 @@ public final class ConcordCaffeineBuilder<K, V> {
 
     /** Counts the calls of this instance for {@link Cache#stats}. */
     public ConcordCaffeineBuilder<K, V> recordStats() {
-        return recordStats(ConcurrentStatsCounter::new);
+        once("recordStats").stats = ConcurrentStatsCounter::new;
+        return this;
     }
 
-    /** Like {@link #recordStats()}, with the application's counter. That counter must not block. */
+    /** Like {@link #recordStats()}, with the application's counter. That counter must not block. Its exceptions are only logged. */
     public ConcordCaffeineBuilder<K, V> recordStats(Supplier<? extends StatsCounter> counter) {
-        once("recordStats").stats = requireNonNull(counter, "counter");
+        requireNonNull(counter, "counter");
+        once("recordStats").stats = () -> StatsCounter.guardedStatsCounter(counter.get());
         return this;
     }
 
@@ -206,7 +208,7 @@ public final class ConcordCaffeineBuilder<K, V> {
                 listener,
                 scheduler,
                 executor,
-                requireNonNull(stats.get(), "counter"),
+                stats.get(),
                 isGuava);
     }
 

@@ -65,10 +65,15 @@ final class Refreshes<K, V> {
     }
 
     private void end(K key, @Nullable Object stored, Refresh claim) {
-        if (stored != null) {
+        if (stored != null && !isReported(key, DerivedValue.plain(stored), DerivedValue.plain(claim.value()))) {
             cache.fill(key, stored, claim.stamp());
         }
         claim.succeed();
+    }
+
+    /** Returns whether a reload has returned the old object after it has left the cache. The listener may have closed that object. */
+    private boolean isReported(K key, @Nullable Object reloaded, @Nullable Object old) {
+        return cache.options.listener() != null && reloaded == old && cache.entries.peek(key) != old;
     }
 
     /** Keeps the whole reload on one thread, whose SQL is recorded. The read adds the tables of the old value, which the loader may reuse. */
@@ -89,9 +94,10 @@ final class Refreshes<K, V> {
         // The loader may return the old value, so that value must be valid after the stamp.
         long stamp = framework.engine().stamp();
         long since = System.nanoTime();
-        var loading = reload(key, (V) cache.peek(key), executor);
+        var old = (V) cache.peek(key);
+        var loading = reload(key, old, executor);
         var stored = loading.thenApply(value -> {
-            new Writes(cache).replace(key, value, stamp);
+            new Writes(cache).replace(key, isReported(key, value, old) ? null : value, stamp);
             return value;
         });
         return watched(key, stored, since, () -> loading.cancel(false));

@@ -135,7 +135,7 @@ final class Removals implements LocalEntries.Listener {
         guarded(() -> changed(key, value, RemovalCause.REPLACED));
     }
 
-    /** An exception of the application's key or counter must not stop an invalidation. */
+    /** An exception of the application's key must not stop an invalidation. */
     private void guarded(Runnable step) {
         try {
             step.run();

@@ -150,16 +150,18 @@ public final class LocalMap {
 
     private synchronized boolean store(LocalEntry entry, long nowNanos, Predicate<@Nullable LocalEntry> allowed) {
         removeExpired(nowNanos, EXPIRIES_PER_PUT_MAX);
-        if (entry.weight > weightMax && listener != null) {
-            reportStored(entry);
-            report(entry, DropReason.SIZE);
-        }
         var old = byKey.get(entry.key);
         if (entriesMax <= 0
-                || entry.weight > weightMax
+                || (entry.weight > weightMax && listener == null)
                 || entry.key.hashCode() != entry.hash()
                 || !allowed.test(old != null && old.isLive(nowNanos) ? old : null)) {
             return false;
+        }
+        if (entry.weight > weightMax) {
+            // The listener sees an eviction. After a refusal, the caller would offer the value again.
+            reportStored(entry);
+            report(entry, DropReason.SIZE);
+            return true;
         }
         entry.endNanos = entry.storedNanos + Math.min(entry.ttlNanos(), maxAgeNanos);
         var replaced = byKey.put(entry.key, entry);
