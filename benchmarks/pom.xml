@@ -107,6 +107,11 @@
         </dependency>
         <dependency>
           <groupId>io.concord</groupId>
+          <artifactId>concord-caffeine</artifactId>
+          <version>${project.version}</version>
+        </dependency>
+        <dependency>
+          <groupId>io.concord</groupId>
           <artifactId>concord-spring-adapter</artifactId>
         </dependency>
         <dependency>
