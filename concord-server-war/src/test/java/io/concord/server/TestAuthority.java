@@ -37,12 +37,24 @@ public final class TestAuthority {
     public static final String PASSWORD = "correct horse";
 
     private final X500Principal name;
-    private final KeyPair keys = newKeys();
+    private final KeyPair keys;
     private final X509Certificate certificate;
 
     public TestAuthority(String name) {
         this.name = new X500Principal("CN=" + name);
-        this.certificate = sign(this.name, keys, true, Instant.now().plus(Duration.ofDays(1)));
+        this.keys = newKeys();
+        this.certificate = sign(this.name, keys, true, Instant.now().plus(Duration.ofDays(365)));
+    }
+
+    private TestAuthority(X500Principal name, KeyPair keys, TestAuthority issuer, Instant end) {
+        this.name = name;
+        this.keys = keys;
+        this.certificate = issuer.sign(name, keys, true, end);
+    }
+
+    /** Returns this authority with another certificate for its key. */
+    public TestAuthority signedBy(TestAuthority issuer, Instant end) {
+        return new TestAuthority(name, keys, issuer, end);
     }
 
     /** Writes a key store with a certificate that is valid for a day. */
@@ -163,7 +175,7 @@ public final class TestAuthority {
             var builder = new JcaX509v3CertificateBuilder(
                     name,
                     new BigInteger(64, new SecureRandom()),
-                    Date.from(end.minus(Duration.ofDays(2))),
+                    Date.from(authority ? Instant.EPOCH : end.minus(Duration.ofDays(2))),
                     Date.from(end),
                     subject,
                     own.getPublic());

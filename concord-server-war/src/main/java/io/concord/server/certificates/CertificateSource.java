@@ -38,14 +38,14 @@ public sealed interface CertificateSource {
 
         @Override
         public Credentials read() throws CertificateFileException {
-            return Pkcs12.credentials(Pkcs12.read(file, password), password).requireMatch();
+            return Pkcs12.credentials(Pkcs12.read(file, password), password);
         }
     }
 
     /**
      * Two PEM files, the format of Kubernetes and most certificate authorities.
      *
-     * @param chain the certificate, followed by those of the authorities that signed it
+     * @param chain the certificate and those of the authorities that signed it, in any order
      * @param key the private key, without a password
      */
     record PemFiles(Path chain, Path key) implements CertificateSource {
@@ -61,7 +61,7 @@ public sealed interface CertificateSource {
 
         @Override
         public Credentials read() throws CertificateFileException {
-            return new Credentials(Pem.privateKey(text(key)), Pem.certificates(text(chain))).requireMatch();
+            return Credentials.of(Pem.privateKey(text(key)), Pem.certificates(text(chain)));
         }
     }
 

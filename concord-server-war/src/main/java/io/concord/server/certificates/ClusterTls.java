@@ -4,6 +4,7 @@ import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
+import java.util.List;
 import java.util.stream.Stream;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -18,7 +19,7 @@ public final class ClusterTls {
     /** Authentication type that the JDK uses for TLS 1.3, whose cipher suites do not determine the type of certificate. */
     private static final String TLS_1_3 = "UNKNOWN";
 
-    private record Loaded(Credentials credentials, SSLContext context) {}
+    private record Loaded(Credentials credentials, SSLContext context, Instant end) {}
 
     private final CertificateSource own;
     private final TrustSource trusted;
@@ -53,9 +54,9 @@ public final class ClusterTls {
         return loaded.context();
     }
 
-    /** Returns the time until which the certificate of new connections is valid. */
+    /** Returns the earliest end in the chain of new connections, including its trusted authorities. */
     public Instant end() {
-        return loaded.credentials().end();
+        return loaded.end();
     }
 
     /** Reads the files again if they have changed. If they cannot be used, the earlier certificates stay in use. */
@@ -84,16 +85,23 @@ public final class ClusterTls {
         try {
             var trust = TrustManagerFactory.getInstance("PKIX");
             trust.init(trusted.read());
-            requireAccepted(credentials, (X509TrustManager) trust.getTrustManagers()[0]);
+            var members = (X509TrustManager) trust.getTrustManagers()[0];
+            requireAccepted(credentials, members);
             var noPassword = new char[0];
             var keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
             keys.init(credentials.toKeyStore(noPassword), noPassword);
             var context = SSLContext.getInstance("TLS");
             context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
-            return new Loaded(credentials, context);
+            return new Loaded(credentials, context, endOf(credentials.chain(), members));
         } catch (GeneralSecurityException e) {
             throw new CertificateFileException("it cannot be used: " + e.getMessage(), e);
         }
+    }
+
+    private static Instant endOf(List<X509Certificate> sent, X509TrustManager members) {
+        var all = Stream.concat(sent.stream(), Stream.of(members.getAcceptedIssuers()))
+                .toList();
+        return Chains.end(Chains.firstToEnd(Chains.build(all, sent.get(0)::equals)));
     }
 
     /** Checks the certificate as that of a client and of a server, because every member is both. */
@@ -106,7 +114,7 @@ public final class ClusterTls {
             throw new CertificateFileException(
                     "the members that trust " + trusted.file() + " would refuse its certificate ("
                             + chain[0].getSubjectX500Principal() + ", valid from " + credentials.begin() + " to "
-                            + credentials.end() + "): " + e.getMessage(),
+                            + credentials.describedEnd() + "): " + e.getMessage(),
                     e);
         }
     }

@@ -26,7 +26,7 @@ public record Credentials(PrivateKey key, List<X509Certificate> chain) {
     @Override
     public String toString() {
         return "certificate of " + own().getSubjectX500Principal() + ", signed by " + own().getIssuerX500Principal()
-                + ", valid until " + end();
+                + ", valid until " + describedEnd();
     }
 
     /** Returns the time from which the certificate is valid. */
@@ -36,29 +36,39 @@ public record Credentials(PrivateKey key, List<X509Certificate> chain) {
         return own().getNotBefore().toInstant();
     }
 
-    /** Returns the time until which the certificate is valid. */
-    // Justification: the JDK returns the times of a certificate as java.util.Date.
-    @SuppressWarnings("JavaUtilDate")
+    /** Returns the earliest end of the certificates in the chain. */
     public Instant end() {
-        return own().getNotAfter().toInstant();
+        return Chains.end(Chains.firstToEnd(chain));
     }
 
-    /** Returns whether the certificate is valid at this time. Checks nothing else. */
-    public boolean isValidAt(Instant now) {
-        return !now.isBefore(begin()) && !now.isAfter(end());
+    /** Returns {@link #end} for messages, with the authority if its certificate ends first. */
+    String describedEnd() {
+        var first = Chains.firstToEnd(chain);
+        return end() + (first.equals(own()) ? "" : ", the end of " + first.getSubjectX500Principal() + " in its chain");
     }
 
     /**
-     * Returns this object if the key belongs to the certificate.
-     *
-     * @throws CertificateFileException if it does not
+     * Returns whether the certificate has begun, and neither it nor its issuer has ended. Higher authorities do not count, because
+     * clients can know a path around an expired one.
      */
-    Credentials requireMatch() throws CertificateFileException {
-        if (!matches()) {
-            throw new CertificateFileException(
-                    "the private key does not belong to the certificate of " + own().getSubjectX500Principal());
+    public boolean isValidAt(Instant now) {
+        return !now.isBefore(begin())
+                && chain.stream().limit(2).map(Chains::end).noneMatch(now::isAfter);
+    }
+
+    /**
+     * Finds the chain of a key among certificates in any order.
+     *
+     * @throws CertificateFileException if the key belongs to none of them
+     */
+    static Credentials of(PrivateKey key, List<X509Certificate> certificates) throws CertificateFileException {
+        var chain = Chains.build(
+                certificates, certificate -> !Chains.isIssuer(certificate, certificates) && matches(key, certificate));
+        if (chain.isEmpty()) {
+            throw new CertificateFileException("the private key does not belong to the certificate of "
+                    + certificates.get(0).getSubjectX500Principal());
         }
-        return this;
+        return new Credentials(key, chain);
     }
 
     /** Returns the key and the chain in the format that the container reads. */
@@ -72,7 +82,7 @@ public record Credentials(PrivateKey key, List<X509Certificate> chain) {
         return chain.get(0);
     }
 
-    private boolean matches() {
+    private static boolean matches(PrivateKey key, X509Certificate certificate) {
         var algorithm = switch (key.getAlgorithm()) {
             case "RSA" -> "SHA256withRSA";
             case "EC" -> "SHA256withECDSA";
@@ -85,7 +95,7 @@ public record Credentials(PrivateKey key, List<X509Certificate> chain) {
             signing.initSign(key);
             signing.update(probe);
             var verifying = Signature.getInstance(algorithm);
-            verifying.initVerify(own().getPublicKey());
+            verifying.initVerify(certificate.getPublicKey());
             verifying.update(probe);
             return verifying.verify(signing.sign());
         } catch (GeneralSecurityException e) {

@@ -159,7 +159,7 @@ public final class HttpsCertificates implements AutoCloseable {
     private String take(CertificateSource source) throws CertificateFileException {
         var taken = source.read();
         if (!taken.isValidAt(clock.instant())) {
-            var problem = "it is not valid now, but from " + taken.begin() + " to " + taken.end();
+            var problem = "it is not valid now, but from " + taken.begin() + " to " + taken.describedEnd();
             if (started) {
                 throw new CertificateFileException(problem);
             }

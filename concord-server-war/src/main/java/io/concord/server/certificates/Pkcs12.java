@@ -59,7 +59,7 @@ public final class Pkcs12 {
             for (var alias : Collections.list(store.aliases())) {
                 var chain = store.getCertificateChain(alias);
                 if (chain != null && store.getKey(alias, password.toCharArray()) instanceof PrivateKey key) {
-                    return new Credentials(key, List.of(Arrays.copyOf(chain, chain.length, X509Certificate[].class)));
+                    return Credentials.of(key, List.of(Arrays.copyOf(chain, chain.length, X509Certificate[].class)));
                 }
             }
         } catch (GeneralSecurityException e) {

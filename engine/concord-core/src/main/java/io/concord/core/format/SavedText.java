@@ -57,6 +57,14 @@ public final class SavedText {
         }
     }
 
+    /** Like {@link #unmarked}, and begins each PEM block on a new line. Joined files can lack that line end, or have a mark there. */
+    public static byte[] pem(byte[] bytes) {
+        return new String(unmarked(bytes), StandardCharsets.ISO_8859_1)
+                .replace("-----BEGIN ", "\n-----BEGIN ")
+                .replace("\u00ef\u00bb\u00bf\n-----", "\n-----")
+                .getBytes(StandardCharsets.ISO_8859_1);
+    }
+
     private static boolean begins(byte[] bytes, int... mark) {
         if (bytes.length < mark.length) {
             return false;

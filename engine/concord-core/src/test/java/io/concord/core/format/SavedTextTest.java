@@ -45,4 +45,13 @@ class SavedTextTest {
         out.write(TEXT.getBytes(charset));
         return out.toByteArray();
     }
+
+    @Test
+    void the_blocks_of_joined_pem_files_begin_on_their_own_lines() {
+        var joined = "-----END A-----\uFEFF-----BEGIN B-----".getBytes(StandardCharsets.UTF_8);
+
+        assertThat(SavedText.pem(joined))
+                .asString(StandardCharsets.UTF_8)
+                .isEqualTo("-----END A-----\n-----BEGIN B-----");
+    }
 }
