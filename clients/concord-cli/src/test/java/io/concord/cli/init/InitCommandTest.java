@@ -270,4 +270,16 @@ class InitCommandTest {
         CertPathValidator.getInstance("PKIX")
                 .validate(CertificateFactory.getInstance("X.509").generateCertPath(List.of(member)), parameters);
     }
+
+    @Test
+    void the_certificate_of_the_authority_can_stand_among_others() throws IOException {
+        init(0, "n1");
+        var own = Files.readString(file("authority/ca.crt"));
+        Files.writeString(
+                file("authority/ca.crt"), Files.readString(file("n1/tls.crt")) + own.strip() + "\uFEFF" + own);
+
+        init(0, "--add n2");
+
+        assertThat(file("n2/ca.crt")).content().contains(own);
+    }
 }

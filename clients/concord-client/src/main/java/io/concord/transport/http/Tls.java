@@ -124,7 +124,7 @@ public final class Tls {
     private static KeyStore pem(byte[] bytes) throws IOException, GeneralSecurityException {
         var trusted = KeyStore.getInstance("PKCS12");
         trusted.load(null, null);
-        var in = new ByteArrayInputStream(SavedText.unmarked(bytes));
+        var in = new ByteArrayInputStream(SavedText.pem(bytes));
         for (var certificate : CertificateFactory.getInstance("X.509").generateCertificates(in)) {
             trusted.setCertificateEntry("trusted-" + trusted.size(), certificate);
         }

@@ -1,6 +1,8 @@
 package io.concord.cli.dev.keys;
 
 import io.concord.cli.console.CommandFailure;
+import io.concord.core.format.SavedText;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +16,7 @@ import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Base64;
+import java.util.Comparator;
 import java.util.List;
 
 /** The certificate authority of a cluster whose certificates and keys are PEM files (RFC 7468). */
@@ -48,12 +51,14 @@ public final class PemAuthority {
      * @throws CommandFailure if a file is missing or damaged, or if the files do not belong together
      */
     public static PemAuthority read(Path certificate, Path key, Clock clock) {
-        var own = new IssuedCertificate(key(key), certificate(certificate));
+        var privateKey = key(key);
         var maker = new CertificateMaker(clock);
-        if (!own.signed(maker.extended(own))) {
-            throw CommandFailure.local(
-                    key + " is not the key of " + certificate + ". Restore both files from one backup");
-        }
+        var own = certificates(certificate).stream()
+                .map(one -> new IssuedCertificate(privateKey, one))
+                .filter(one -> one.signed(maker.extended(one)))
+                .max(Comparator.comparing(IssuedCertificate::end))
+                .orElseThrow(() -> CommandFailure.local(
+                        key + " is not the key of " + certificate + ". Restore both files from one backup"));
         return new PemAuthority(own, maker);
     }
 
@@ -93,9 +98,11 @@ public final class PemAuthority {
         return "-----BEGIN " + label + "-----\n" + lines + "\n-----END " + label + "-----\n";
     }
 
-    private static X509Certificate certificate(Path file) {
-        try (var in = Files.newInputStream(file)) {
-            return (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(in);
+    private static List<X509Certificate> certificates(Path file) {
+        try (var in = new ByteArrayInputStream(SavedText.pem(Files.readAllBytes(file)))) {
+            return CertificateFactory.getInstance("X.509").generateCertificates(in).stream()
+                    .map(X509Certificate.class::cast)
+                    .toList();
         } catch (IOException | GeneralSecurityException e) {
             throw CommandFailure.unreadable("the certificate of the authority", file, e);
         }
@@ -103,7 +110,7 @@ public final class PemAuthority {
 
     private static PrivateKey key(Path file) {
         try {
-            var encoded = Base64.getMimeDecoder().decode(Files.readString(file).replaceAll("-----.*-----", ""));
+            var encoded = Base64.getMimeDecoder().decode(SavedText.read(file).replaceAll("-----.*-----", ""));
             return KeyFactory.getInstance("EC").generatePrivate(new PKCS8EncodedKeySpec(encoded));
         } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
             throw CommandFailure.unreadable("the key of the authority", file, e);
