@@ -317,6 +317,21 @@ tests:
     - exp_labels: {severity: warning, job: concord, instance: n1}
       exp_annotations: {summary: "n1 ends watches because their clients read too slowly."}
 
+- name: an application uses an expiring token on two nodes, and a script uses one once
+  interval: 15s
+  input_series:
+  - {series: 'concord_token_expiry_seconds{job="concord",instance="n1",application="_none"}', values: 'NaN NaN'}
+  - {series: 'concord_token_expiry_seconds{job="concord",instance="n1",application="shop"}', values: '87120-15x60'}
+  - {series: 'concord_token_expiry_seconds{job="concord",instance="n2",application="shop"}', values: '87120-15x60'}
+  - {series: 'concord_token_expiry_seconds{job="concord",instance="n2",application="root"}', values: '900-15x20 stale'}
+  alert_rule_test:
+  - {eval_time: 4m, alertname: ConcordTokenEnds, exp_alerts: []}
+  - eval_time: 12m
+    alertname: ConcordTokenEnds
+    exp_alerts:
+    - exp_labels: {severity: warning, job: concord, application: shop}
+      exp_annotations: {summary: "The token of the application 'shop' expires in 1d 0h 0m 0s."}
+
 - name: the identity provider is down
   interval: 15s
   input_series:

@@ -154,6 +154,12 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} cannot use its new certificate files. It still uses the old certificate."
+      - alert: ConcordTokenEnds
+        expr: min by (job, concord_cluster, application) (concord_token_expiry_seconds) < 1209600
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: The token of the application '{{ $labels.application }}' expires in {{ $value | humanizeDuration }}.
       - alert: ConcordProviderKeysOld
         expr: concord_provider_keys_age_seconds > 600
         for: 1m

@@ -2992,6 +2992,7 @@ paths:
         - $ref: '#/components/parameters/withHistory'
         - $ref: '#/components/parameters/withMaxAge'
         - $ref: '#/components/parameters/withEviction'
+        - $ref: '#/components/parameters/withTokens'
       responses:
         '200': { $ref: '#/components/responses/Backup' }
         '400': { $ref: '#/components/responses/BadRequest' }
@@ -3127,6 +3128,34 @@ paths:
         '400': { $ref: '#/components/responses/BadKeyRequest' }
         '401': { $ref: '#/components/responses/Unauthorized' }
         '403': { $ref: '#/components/responses/Forbidden' }
+        '422': { $ref: '#/components/responses/RequestIdReused' }
+        '429': { $ref: '#/components/responses/TooManyRequests' }
+        '500': { $ref: '#/components/responses/Internal' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+        '504': { $ref: '#/components/responses/Timeout' }
+  /v1/cluster/restore-tokens:
+    post:
+      operationId: restoreTokens
+      tags: [cluster]
+      summary: Makes tokens of a backup valid again
+      description: |-
+        Finish the restore of the backup first, because it brings the revocations. The cluster needs format level 7, and the
+        name and the secret of the cluster that was backed up. Tokens and keys that this cluster has revoked stay invalid.
+        A part with keys and no tokens checks the secret. We recommend `bin/concord backup restore --tokens`.
+      x-concord-role: concord-admin
+      parameters:
+        - $ref: '#/components/parameters/timeout'
+        - $ref: '#/components/parameters/idempotencyKey'
+        - $ref: '#/components/parameters/deadline'
+      requestBody: { $ref: '#/components/requestBodies/RestoreTokens' }
+      responses:
+        '200': { $ref: '#/components/responses/TokensRestored' }
+        '400': { $ref: '#/components/responses/BadRequest' }
+        '401': { $ref: '#/components/responses/Unauthorized' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '409': { $ref: '#/components/responses/TokenRestoreConflict' }
+        '413': { $ref: '#/components/responses/TooLarge' }
+        '415': { $ref: '#/components/responses/UnsupportedMediaType' }
         '422': { $ref: '#/components/responses/RequestIdReused' }
         '429': { $ref: '#/components/responses/TooManyRequests' }
         '500': { $ref: '#/components/responses/Internal' }
@@ -3618,6 +3647,12 @@ components:
       name: exact
       in: query
       description: With `key`, answers 409 `conflict` instead of dropping all local values of the cache
+      schema: { type: boolean, default: false }
+      example: true
+    withTokens:
+      name: tokens
+      in: query
+      description: Adds Concord's own tokens from format level 7 on, and all that `max-age` adds. Earlier releases cannot read a backup that has tokens.
       schema: { type: boolean, default: false }
       example: true
     withMaxAge:
@@ -4467,6 +4502,13 @@ components:
             greeting:
               summary: A backup with the namespace `default` and one entry
               value: AAAAIgMAB2RlZmF1bHQAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAABZBAAIZ3JlZXRpbmcAAAAAAAAAAQAAAAAAAAABAAAAAAAAAAEAAAAFYWxpY2UAAAAAAAAAAH//////////AAAAAAAAAAAACnRleHQvcGxhaW4AAAAFaGVsbG8=
+    RestoreTokens:
+      required: true
+      content:
+        application/json:
+          schema: { $ref: '#/components/schemas/RestoreTokens' }
+          example:
+            part: AAAAAA==
     FinishRestore:
       required: true
       content:
@@ -5203,6 +5245,16 @@ components:
       content:
         application/json:
           schema: { $ref: '#/components/schemas/Restored' }
+    TokensRestored:
+      description: The numbers of the tokens in the part
+      headers:
+        Cache-Control: { $ref: '#/components/headers/Cache-Control' }
+        Concord-Revision: { $ref: '#/components/headers/Concord-Revision' }
+        Concord-Replayed: { $ref: '#/components/headers/Concord-Replayed' }
+        Idempotency-Key: { $ref: '#/components/headers/Idempotency-Key' }
+      content:
+        application/json:
+          schema: { $ref: '#/components/schemas/TokensRestored' }
     RestoreAborted:
       description: The restore was cancelled, or did not exist
       headers:
@@ -5424,6 +5476,17 @@ components:
       description: The current state of the cluster does not allow the request
       headers:
         Cache-Control: { $ref: '#/components/headers/Cache-Control' }
+      content:
+        application/problem+json:
+          schema: { $ref: '#/components/schemas/Problem' }
+          examples:
+            conflict: { $ref: '#/components/examples/conflict' }
+            upgrade-unfinished: { $ref: '#/components/examples/upgrade-unfinished' }
+    TokenRestoreConflict:
+      description: The node has another secret or none, or the upgrade of the cluster is not finished
+      headers:
+        Cache-Control: { $ref: '#/components/headers/Cache-Control' }
+        Idempotency-Key: { $ref: '#/components/headers/Idempotency-Key' }
       content:
         application/problem+json:
           schema: { $ref: '#/components/schemas/Problem' }
@@ -7094,7 +7157,7 @@ components:
           enum: [written, deleted, touched, incremented, found, listed, range-deleted, executed, namespace-ready,
             namespace-destroyed, lease-alive, lease-revoked, ticked, batched, refused, restore-under-way, restored,
             restore-aborted, rule-put, rule-deleted, tokens-revoked, revocation-lifted, token-recorded, signing-key-added,
-            signing-key-removed, edited, history-changed]
+            signing-key-removed, edited, history-changed, tokens-restored]
         revision: { $ref: '#/components/schemas/Count' }
         createRevision: { $ref: '#/components/schemas/Count' }
         version: { $ref: '#/components/schemas/Count' }
@@ -7303,6 +7366,14 @@ components:
           description: Upper bound of each latency bucket but the last, in milliseconds
           type: array
           items: { type: number, minimum: 0 }
+    ExpiringToken:
+      type: object
+      additionalProperties: false
+      required: [application, id, endsAt]
+      properties:
+        application: { type: string, description: Name or subject of the token }
+        id: { type: string, description: Empty if the token has no id }
+        endsAt: { type: string, format: date-time }
     Finding:
       description: The result of one check for one subject
       type: object
@@ -7313,7 +7384,7 @@ components:
           description: Name of a check of `bin/concord doctor`, such as `disk`. Later releases can add checks.
           type: string
         subject:
-          description: Id of a member, name of a namespace, or `cluster`
+          description: Id of a member, name of a namespace or of an application, or `cluster`
           type: string
         peer:
           description: The other member, if the finding is about a connection
@@ -7414,6 +7485,10 @@ components:
         alarm:
           description: Problem that needs an operator
           type: string
+        expiringTokens:
+          description: Tokens that clients use on this node although they expire soon; missing for none
+          type: array
+          items: { $ref: '#/components/schemas/ExpiringToken' }
         providerKeysReadAt:
           description: When the node last read the keys of the identity provider, in milliseconds since 1970; 0 if it never did, missing without a provider
           type: integer
@@ -7521,6 +7596,20 @@ components:
           description: |-
             Whether evictable caches get their entries, which may be old. The default is false. Below format level 4, the default
             is true, and false is refused.
+    RestoreTokens:
+      type: object
+      additionalProperties: false
+      required: [part]
+      properties:
+        part: { type: string, description: "One frame with tokens (docs/reference/backup-format.md), without its length, in base64" }
+    TokensRestored:
+      type: object
+      additionalProperties: false
+      required: [valid, ended, leftOut]
+      properties:
+        valid: { type: integer, format: int32, minimum: 0, description: Tokens that the cluster accepts now }
+        ended: { type: integer, format: int32, minimum: 0, description: Tokens that have expired or are revoked }
+        leftOut: { type: integer, format: int32, minimum: 0, description: "Tokens of another secret, or beyond the limits of tokens and keys" }
     Restored:
       type: object
       additionalProperties: false

@@ -25,6 +25,7 @@ import io.concord.server.service.CheckupService;
 import io.concord.server.service.Cluster;
 import io.concord.server.service.ClusterService;
 import io.concord.server.service.DiagnosisService;
+import io.concord.server.service.ExpiringTokens;
 import io.concord.server.service.RevocationService;
 import io.concord.server.service.StoreService;
 import io.concord.server.service.TokenService;
@@ -162,6 +163,9 @@ public class ConcordServer {
         var caches = gauges.caches();
         ends.push(caches::close);
         caches.follow(running.member().log(), store().cacheUse());
+        var tokens = gauges.tokens();
+        ends.push(tokens::close);
+        tokens.follow(service(ExpiringTokens.class));
     }
 
     /**

@@ -12,6 +12,7 @@ import io.concord.server.service.BatchService;
 import io.concord.server.service.CheckupService;
 import io.concord.server.service.ClusterService;
 import io.concord.server.service.DiagnosisService;
+import io.concord.server.service.ExpiringTokens;
 import io.concord.server.service.MemoryGuard;
 import io.concord.server.service.NodeDiagnosis;
 import io.concord.server.service.RecentTimes;
@@ -55,6 +56,7 @@ public final class Node implements AutoCloseable {
     private final Turns turns;
     private final Connections connections;
     private final TokenKeys tokenKeys;
+    private final ExpiringTokens expiringTokens;
     private final List<Object> services;
 
     /**
@@ -74,6 +76,7 @@ public final class Node implements AutoCloseable {
         this.turns = new Turns(log::localView, watches::write);
         this.connections = new Connections(config.https(), config.requestsInFlightMax(), config.watchersMax());
         this.tokenKeys = new TokenKeys(secret(), config.clusterName());
+        this.expiringTokens = new ExpiringTokens(log::localView, watches::callers, clock);
         this.services = services(host);
     }
 
@@ -169,6 +172,7 @@ public final class Node implements AutoCloseable {
                 member.cluster(),
                 rates(host),
                 callers(host),
+                expiringTokens,
                 diagnoses,
                 traffic,
                 checkups(host, diagnoses, traffic),
@@ -225,6 +229,7 @@ public final class Node implements AutoCloseable {
                 new OwnTokens(config.clusterName(), skew, new SigningKeyLookup(log)::find),
                 new SecretProofs(secret(), config.clusterName(), skew),
                 host.identityProvider(),
+                expiringTokens,
                 clock);
     }
 
@@ -239,6 +244,7 @@ public final class Node implements AutoCloseable {
                         host::certificates,
                         host::gaps,
                         host::providerKeysReadAt,
+                        expiringTokens::inUse,
                         member.peers(),
                         member.cacheUse()::localHits,
                         member.subscribers()::delaysWithin),

@@ -94,6 +94,7 @@ class AccessIT {
             new Endpoint("DELETE", "/v1/tokens/unknown", ADMINS, List.of(404)),
             new Endpoint("GET", "/v1/tokens/keys", ADMINS),
             new Endpoint("POST", "/v1/tokens/keys", ADMINS),
+            new Endpoint("POST", "/v1/cluster/restore-tokens", ADMINS, List.of(400)),
             new Endpoint("DELETE", "/v1/tokens/keys/unknown", ADMINS, List.of(404)),
             new Endpoint("GET", "/metrics", ALL),
             new Endpoint("GET", "/v1/tokens/revocations", ADMINS),

@@ -5,11 +5,13 @@ import static org.awaitility.Awaitility.await;
 
 import io.concord.cli.dev.cluster.LocalCluster;
 import io.concord.cli.dev.keys.TokenGroup;
+import io.concord.cli.dev.keys.TokenMinter;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import java.io.IOException;
 import java.io.StringReader;
 import java.net.URI;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -62,6 +64,33 @@ class DoctorIT {
         return report.getJsonArray("findings").getValuesAs(JsonObject.class).stream()
                 .filter(finding -> finding.getString("check").equals(check))
                 .toList();
+    }
+
+    @Test
+    void an_application_whose_token_expires_is_named_until_the_token_is_revoked() throws IOException {
+        var earlier = new TokenMinter(cluster.tokens().key(), Clock.offset(Clock.systemUTC(), Duration.ofDays(-28)));
+        var shop =
+                new Client(cluster.endpoint("n2"), earlier.mint("aging-shop", TokenGroup.READER, Duration.ofDays(30)));
+        var operator = earlier.mint("operator", TokenGroup.READER, Duration.ofDays(30));
+        var n1 = SharedCluster.client(cluster, "n1", TokenGroup.ADMIN);
+        var n2 = SharedCluster.client(cluster, "n2", TokenGroup.ADMIN);
+
+        assertThat(shop.send("GET", "/v1/namespaces", null).statusCode()).isEqualTo(200);
+
+        assertThat(findings(report(doctor(operator, "--output", "json")), "token"))
+                .map(finding -> finding.getString("subject"))
+                .contains("aging-shop")
+                .doesNotContain("operator");
+        await().atMost(TIMEOUT).untilAsserted(() -> {
+            assertThat(Client.text(n1.send("GET", "/v1/cluster/checkup", null))).contains("aging-shop");
+            assertThat(Client.text(n2.send("GET", "/metrics", null)))
+                    .containsPattern("concord_token_expiry_seconds.*\"aging-shop\".* 172[0-9]{3}");
+        });
+
+        n2.sendJson("POST", "/v1/tokens/revocations", "{\"subject\":\"aging-shop\"}");
+
+        await().atMost(TIMEOUT)
+                .until(() -> !Client.text(n2.send("GET", "/metrics", null)).contains("aging-shop"));
     }
 
     @Test

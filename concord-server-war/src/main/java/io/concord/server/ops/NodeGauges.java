@@ -69,6 +69,11 @@ public class NodeGauges {
         return new CacheMetrics(registry);
     }
 
+    /** Returns the metrics of expiring tokens, which the caller must close. */
+    public TokenMetrics tokens() {
+        return new TokenMetrics(registry);
+    }
+
     /** Registers the number of standing connections. */
     public void watch(Connections connections) {
         gauge(connections, "concord_connections", "Standing connections of clients", Connections::count);
@@ -177,7 +182,7 @@ public class NodeGauges {
         gauge(
                 end,
                 "concord_certificate_expiry_seconds",
-                "Time until the certificate of a port expires; NaN if unknown",
+                "Time until the first certificate in the chain of a port expires; NaN if unknown",
                 watched -> watched.get()
                         .map(time -> Duration.between(Instant.now(), time).toMillis() / MILLIS_OF_SECOND)
                         .orElse(Double.NaN),

@@ -29,6 +29,11 @@ public final class BackupService {
         return store.readAsAdministrator(caller, deadline).thenApply(view -> new OnlineBackup(header(view), view));
     }
 
+    /** Returns the level of a backup with all data. Until an upgrade is finished, the earlier release must be able to read it. */
+    public int fullLevel() {
+        return Math.max(FormatLevel.FOURTH, cluster.status().formatLevel());
+    }
+
     /** Returns whether the cluster's format level lets a restore leave caches empty. */
     public CompletionStage<Boolean> canLeaveCachesEmpty(WriteContext write) {
         return store.readAsAdministrator(write.caller(), write.deadline())

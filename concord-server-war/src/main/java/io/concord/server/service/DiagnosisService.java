@@ -2,6 +2,7 @@ package io.concord.server.service;
 
 import io.concord.core.access.Permission;
 import io.concord.core.access.Verb;
+import io.concord.core.doctor.ExpiringToken;
 import io.concord.core.doctor.StoreFacts;
 import io.concord.core.state.Subscriber;
 import java.time.Clock;
@@ -31,6 +32,7 @@ public final class DiagnosisService {
             Supplier<List<NodeDiagnosis.Certificate>> certificates,
             Supplier<List<String>> gaps,
             Supplier<Optional<Instant>> providerKeysReadAt,
+            Supplier<List<ExpiringToken>> expiringTokens,
             PeerProbe peers,
             LongSupplier localHits,
             Function<Duration, List<Subscriber>> delaysWithin) {}
@@ -102,6 +104,7 @@ public final class DiagnosisService {
                 instruments.certificates().get(),
                 instruments.gaps().get(),
                 instruments.providerKeysReadAt().get(),
+                instruments.expiringTokens().get(),
                 peers,
                 store());
     }

@@ -1,5 +1,6 @@
 package io.concord.server.service;
 
+import io.concord.core.doctor.ExpiringToken;
 import io.concord.core.doctor.StoreFacts;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,6 +22,7 @@ import java.util.Optional;
  * @param certificates of the node's ports
  * @param gaps one sentence for each protection that the hosting server lacks
  * @param providerKeysReadAt when it last read the identity provider's keys; the epoch if it never did, empty without a provider
+ * @param expiringTokens of the clients that are connected to this node
  * @param peers the other members
  * @param store the facts about the data that this node has applied
  */
@@ -37,6 +39,7 @@ public record NodeDiagnosis(
         List<Certificate> certificates,
         List<String> gaps,
         Optional<Instant> providerKeysReadAt,
+        List<ExpiringToken> expiringTokens,
         List<ProbedPeer> peers,
         StoreFacts store) {
 

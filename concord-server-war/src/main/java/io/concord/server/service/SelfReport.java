@@ -74,7 +74,8 @@ public record SelfReport(
                         .map(one -> new MemberFacts.Certificate(one.port(), one.end()))
                         .toList(),
                 found.gaps(),
-                found.providerKeysReadAt());
+                found.providerKeysReadAt(),
+                found.expiringTokens());
     }
 
     private static MemberFacts.Sync sync(RecentTimes.Spread syncs) {

@@ -35,4 +35,11 @@ public interface TokenMint {
      * @throws RequestFailure {@link io.concord.core.protocol.ErrorCode#CONFLICT} if this node cannot sign with the key
      */
     String sign(SigningKey key, TokenBearer bearer, AdministrationOutcome.TokenRecorded recorded);
+
+    /**
+     * Returns whether a node with this node's secret has created a key, including its public half.
+     *
+     * @throws RequestFailure {@link io.concord.core.protocol.ErrorCode#CONFLICT} if this node has no secret
+     */
+    boolean isAuthentic(SigningKey key);
 }

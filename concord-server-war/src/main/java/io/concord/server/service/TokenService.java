@@ -1,5 +1,6 @@
 package io.concord.server.service;
 
+import io.concord.core.backup.SavedTokens;
 import io.concord.core.command.Administration;
 import io.concord.core.command.AdministrationOutcome;
 import io.concord.core.model.RequestId;
@@ -66,6 +67,23 @@ public final class TokenService {
                             + " \"includingOwn\": true");
         }
         return store.write(context, new Administration.RevokeIssuedToken(id));
+    }
+
+    /**
+     * Makes the tokens of a backup valid again, except those whose keys were created with another secret.
+     *
+     * @throws RequestFailure {@link ErrorCode#CONFLICT} if this node's secret fits none of the keys
+     */
+    public CompletionStage<Reply> restore(WriteContext context, SavedTokens saved) {
+        store.requireAdministrator(context.caller(), context.deadline());
+        var authentic = saved.retaining(mint::isAuthentic);
+        if (authentic.keys().isEmpty() && !saved.keys().isEmpty()) {
+            throw new RequestFailure(
+                    ErrorCode.CONFLICT,
+                    "the tokens of the backup cannot be restored: their keys were not created with the secret of this node"
+                            + " (concord.tokens.secret-file). Create the cluster with the old secret, or restore without tokens");
+        }
+        return withKey(context).thenCompose(ready -> store.write(context, new Administration.RestoreTokens(authentic)));
     }
 
     /** Replaces the signing key with a new one. A retry of the request does not create another key. */

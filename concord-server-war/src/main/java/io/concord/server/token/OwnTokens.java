@@ -12,12 +12,8 @@ import io.concord.core.token.TokenId;
 import io.concord.server.service.Caller;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
-import java.security.KeyFactory;
-import java.security.interfaces.ECPublicKey;
-import java.security.spec.X509EncodedKeySpec;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Base64;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -98,9 +94,7 @@ public final class OwnTokens {
 
     private static boolean isSigned(SignedForm form, SigningKey key) {
         try {
-            var encoded = Base64.getUrlDecoder().decode(key.publicKey());
-            var publicKey = (ECPublicKey) KeyFactory.getInstance("EC").generatePublic(new X509EncodedKeySpec(encoded));
-            return new ECDSAVerifier(publicKey)
+            return new ECDSAVerifier(TokenKeys.publicKey(key))
                     .verify(
                             new JWSHeader(JWSAlgorithm.ES256),
                             form.signedPart().getBytes(StandardCharsets.US_ASCII),

@@ -22,7 +22,9 @@ import java.security.interfaces.ECPrivateKey;
 import java.security.interfaces.ECPublicKey;
 import java.security.spec.ECGenParameterSpec;
 import java.security.spec.PKCS8EncodedKeySpec;
+import java.security.spec.X509EncodedKeySpec;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -59,10 +61,7 @@ public final class TokenKeys implements TokenMint {
             generator.initialize(new ECGenParameterSpec("secp256r1"));
             var pair = generator.generateKeyPair();
             var publicKey = (ECPublicKey) pair.getPublic();
-            var id = new ECKey.Builder(Curve.P_256, publicKey)
-                    .build()
-                    .computeThumbprint()
-                    .toString();
+            var id = idOf(publicKey);
             byte[] plain = pair.getPrivate().getEncoded();
             var sealed = seal.seal(plain, id);
             Arrays.fill(plain, (byte) 0);
@@ -70,6 +69,30 @@ public final class TokenKeys implements TokenMint {
         } catch (GeneralSecurityException | JOSEException e) {
             throw new IllegalStateException("every Java platform has P-256 and SHA-256", e);
         }
+    }
+
+    /** The encryption covers the id, and the id is the hash of the public key. So an edited backup cannot bring its own key. */
+    @Override
+    public boolean isAuthentic(SigningKey key) {
+        var plain = requireSecret().open(key.sealedKey(), key.id().text());
+        plain.ifPresent(bytes -> Arrays.fill(bytes, (byte) 0));
+        try {
+            var publicKey = publicKey(key);
+            return plain.isPresent()
+                    && Curve.P_256.equals(Curve.forECParameterSpec(publicKey.getParams()))
+                    && idOf(publicKey).equals(key.id().text());
+        } catch (GeneralSecurityException | JOSEException | IllegalArgumentException | IllegalStateException isNoKey) {
+            return false;
+        }
+    }
+
+    static ECPublicKey publicKey(SigningKey key) throws GeneralSecurityException {
+        var encoded = Base64.getUrlDecoder().decode(key.publicKey());
+        return (ECPublicKey) KeyFactory.getInstance("EC").generatePublic(new X509EncodedKeySpec(encoded));
+    }
+
+    private static String idOf(ECPublicKey key) throws JOSEException {
+        return new ECKey.Builder(Curve.P_256, key).build().computeThumbprint().toString();
     }
 
     @Override

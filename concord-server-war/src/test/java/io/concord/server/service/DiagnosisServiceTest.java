@@ -39,6 +39,7 @@ class DiagnosisServiceTest {
                     () -> List.of(new NodeDiagnosis.Certificate("https", Optional.of(END))),
                     () -> List.of("Add a bell."),
                     Optional::empty,
+                    List::of,
                     () -> CompletableFuture.completedFuture(List.of(PEER)),
                     () -> 0,
                     time -> List.of()),

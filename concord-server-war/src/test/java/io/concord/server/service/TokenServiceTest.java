@@ -58,6 +58,11 @@ class TokenServiceTest {
         }
 
         @Override
+        public boolean isAuthentic(SigningKey key) {
+            return true;
+        }
+
+        @Override
         public void requireUse(SigningKey key) {
             requireAble();
         }

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.function.LongConsumer;
 
 /**
- * A backup that a cluster sends, with its history and its settings for eviction if it has them.
+ * A backup that a cluster sends, with its tokens, its history and its settings for eviction if it has them.
  *
  * @param progress receives the number of bytes so far
  */
@@ -24,7 +24,8 @@ record BackupDownload(RemoteCluster cluster, LongConsumer progress) implements N
     @Override
     public void writeTo(FileChannel file) throws IOException {
         var request = Request.get(Routes.CLUSTER_BACKUP);
-        for (var addition : List.of(QueryParameters.MAX_AGE, QueryParameters.EVICTION, QueryParameters.HISTORY)) {
+        for (var addition : List.of(
+                QueryParameters.TOKENS, QueryParameters.MAX_AGE, QueryParameters.EVICTION, QueryParameters.HISTORY)) {
             try {
                 copy(request.with(addition, true), file);
                 return;

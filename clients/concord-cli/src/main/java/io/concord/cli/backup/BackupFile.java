@@ -7,6 +7,7 @@ import io.concord.cli.console.Progress;
 import io.concord.core.backup.BackupHeader;
 import io.concord.core.backup.BackupReader;
 import io.concord.core.backup.BackupTotals;
+import io.concord.core.backup.SavedTokens;
 import io.concord.core.format.FormatException;
 import io.concord.core.format.FormatLevel;
 import jakarta.json.Json;
@@ -17,6 +18,7 @@ import java.nio.channels.Channels;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
@@ -28,7 +30,11 @@ record BackupFile(InputFile input) {
     }
 
     /** The contents and the size of a backup. */
-    record Contents(BackupHeader header, BackupTotals totals, long bytes, int level) {
+    record Contents(BackupHeader header, BackupTotals totals, long bytes, int level, List<SavedTokens> tokens) {
+        int tokenCount() {
+            return tokens.stream().mapToInt(part -> part.tokens().size()).sum();
+        }
+
         boolean hasHistory() {
             return level >= FormatLevel.HISTORY;
         }
@@ -65,7 +71,7 @@ record BackupFile(InputFile input) {
                 records.accept(record);
             }
             var totals = reader.totals();
-            return new Contents(reader.header(), totals, bytes.get(), reader.level());
+            return new Contents(reader.header(), totals, bytes.get(), reader.level(), reader.tokens());
         } catch (FormatException e) {
             throw damaged(String.valueOf(e.getMessage()));
         } catch (IOException e) {
@@ -83,7 +89,7 @@ record BackupFile(InputFile input) {
             var reader = new BackupReader(Channels.newInputStream(channel));
             channel.position(Math.max(0, channel.size() - reader.endBytes()));
             byte[] end = Channels.newInputStream(channel).readNBytes(reader.endBytes());
-            return new Contents(reader.header(), reader.claimsOf(end), channel.size(), reader.level());
+            return new Contents(reader.header(), reader.claimsOf(end), channel.size(), reader.level(), reader.tokens());
         } catch (FormatException e) {
             throw damaged(String.valueOf(e.getMessage()));
         } catch (IOException e) {
@@ -131,6 +137,7 @@ record BackupFile(InputFile input) {
                 .add("rules", totals.rules())
                 .add("history", contents.hasHistory())
                 .add("eviction", contents.hasEviction())
+                .add("tokens", contents.tokenCount())
                 .add("bytes", contents.bytes())
                 .add("digest", totals.digest().toString());
     }

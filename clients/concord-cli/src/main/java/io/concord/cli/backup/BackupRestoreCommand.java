@@ -58,6 +58,12 @@ final class BackupRestoreCommand extends ChangeCommand {
                     "Restore the entries of evictable caches, too. Values that were evicted since the backup return.")
     private boolean withCaches;
 
+    @Option(
+            names = "--tokens",
+            description = "Make the tokens of the backup valid again. The cluster needs the old name and secret."
+                    + " Revocations that a lost cluster made after the backup are lost.")
+    private boolean withTokens;
+
     @Option(names = "--prefix", paramLabel = "PREFIX", description = "Restore only the entries with this prefix.")
     private @Nullable String prefix;
 
@@ -81,8 +87,8 @@ final class BackupRestoreCommand extends ChangeCommand {
 
     @Override
     public Integer call() {
-        if (withCaches && (prefix != null || target.abort)) {
-            throw usage("--with-caches cannot be used with --prefix or --abort");
+        if ((withCaches || withTokens) && (prefix != null || target.abort)) {
+            throw usage((withCaches ? "--with-caches" : "--tokens") + " cannot be used with --prefix or --abort");
         }
         if (prefix != null) {
             return restorePart(prefix);
@@ -146,7 +152,8 @@ final class BackupRestoreCommand extends ChangeCommand {
         JsonObject restored;
         try (var input = input(file).repeatable();
                 var progress = new Progress(terminal(), "restore", input.size())) {
-            restored = new RestoreUpload(withLongTimeout(access().access()), new BackupFile(input), withCaches)
+            restored = new RestoreUpload(
+                            withLongTimeout(access().access()), new BackupFile(input), withCaches, withTokens)
                     .run(force, progress);
         }
         if (restored.getBoolean("historyLeftOut")) {
@@ -171,6 +178,9 @@ final class BackupRestoreCommand extends ChangeCommand {
                             + Escaped.text(String.join(", ", caches))
                             + ". Clear those that hold copies of other data, such as results of methods");
         }
+        if (withTokens) {
+            warnOfTokens(restored.getInt("tokensLeftOut"));
+        }
         show(restored);
         if (!isJson()) {
             print(aboutRules(restored));
@@ -180,6 +190,20 @@ final class BackupRestoreCommand extends ChangeCommand {
             }
         }
         return ExitCodes.OK;
+    }
+
+    private void warnOfTokens(int leftOut) {
+        terminal()
+                .warn(
+                        "revocations after the backup are lost, unless this cluster made them. Check 'concord token list',"
+                                + " and revoke such tokens again. Tokens that were created after the backup can be valid, too,"
+                                + " but are not listed");
+        if (leftOut > 0) {
+            terminal()
+                    .warn("tokens that were left out: " + leftOut
+                            + ". Their keys were created with another secret, or the cluster has too many keys or tokens."
+                            + " Create those that 'concord token list' lacks");
+        }
     }
 
     /** Says which access rules are in force after the restore. */

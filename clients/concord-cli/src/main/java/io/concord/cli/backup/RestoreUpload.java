@@ -25,8 +25,9 @@ import java.util.function.LongConsumer;
  * Uploads a backup to a cluster in parts, and retries each part if necessary. All entries appear in one step at the end, or none.
  *
  * @param withCaches whether evictable caches get their entries, too
+ * @param withTokens whether Concord's own tokens become valid again, after the entries
  */
-record RestoreUpload(RemoteCluster cluster, BackupFile file, boolean withCaches) {
+record RestoreUpload(RemoteCluster cluster, BackupFile file, boolean withCaches, boolean withTokens) {
     private static final String RECORDS = "application/octet-stream";
 
     /**
@@ -38,6 +39,10 @@ record RestoreUpload(RemoteCluster cluster, BackupFile file, boolean withCaches)
     JsonObject run(boolean force, LongConsumer progress) {
         var caches = new CacheFilter(withCaches);
         var verified = file.verify(bytes -> {}, record -> caches.learn(RecordFormat.decode(record)));
+        var tokens = new TokenUpload(cluster, verified);
+        if (withTokens) {
+            tokens.check();
+        }
         caches.completeFrom(cluster);
         int level = levelFor(verified);
         boolean withHistory = level >= FormatLevel.HISTORY;
@@ -60,10 +65,12 @@ record RestoreUpload(RemoteCluster cluster, BackupFile file, boolean withCaches)
                     .add("evictionLeftOut", verified.hasEviction() && level < FormatLevel.CACHES)
                     .add("maxAgesLeftOut", verified.level() >= FormatLevel.FOURTH && level < FormatLevel.FOURTH)
                     .addAll(caches.json())
-                    .add("digest", verified.totals().digest().toString())
-                    .build();
+                    .add("digest", verified.totals().digest().toString());
             done = true;
-            return restored;
+            if (withTokens) {
+                restored.addAll(tokens.run());
+            }
+            return restored.build();
         } catch (IOException e) {
             throw file.unreadable(e);
         } finally {

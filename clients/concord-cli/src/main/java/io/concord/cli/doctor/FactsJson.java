@@ -3,6 +3,7 @@ package io.concord.cli.doctor;
 import io.concord.cli.console.CommandFailure;
 import io.concord.cli.members.StatusView;
 import io.concord.core.doctor.Check;
+import io.concord.core.doctor.ExpiringToken;
 import io.concord.core.doctor.Finding;
 import io.concord.core.doctor.Measure;
 import io.concord.core.doctor.MemberFacts;
@@ -86,7 +87,10 @@ final class FactsJson {
                 body.getJsonArray("certificates").getValuesAs(FactsJson::certificate),
                 body.containsKey("gaps") ? body.getJsonArray("gaps").getValuesAs(JsonString::getString) : List.of(),
                 Optional.ofNullable(body.getJsonNumber("providerKeysReadAt"))
-                        .map(millis -> Instant.ofEpochMilli(millis.longValue())));
+                        .map(millis -> Instant.ofEpochMilli(millis.longValue())),
+                body.containsKey("expiringTokens")
+                        ? body.getJsonArray("expiringTokens").getValuesAs(FactsJson::token)
+                        : List.of());
     }
 
     private static StoreFacts store(JsonObject body) {
@@ -118,6 +122,11 @@ final class FactsJson {
 
     private static Certificate certificate(JsonObject body) {
         return new Certificate(body.getString("port"), text(body, "endsAt").map(Instant::parse));
+    }
+
+    private static ExpiringToken token(JsonObject body) {
+        return new ExpiringToken(
+                body.getString("application"), body.getString("id"), Instant.parse(body.getString("endsAt")));
     }
 
     private static Peer peer(JsonObject body) {

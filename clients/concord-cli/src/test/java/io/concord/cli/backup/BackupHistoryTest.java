@@ -42,14 +42,14 @@ class BackupHistoryTest {
 
     @Test
     void a_server_that_refuses_the_parameter_for_history_is_asked_without_it() {
-        refuse("GET /v1/cluster/backup\\?(history|eviction|max-age)=true", 400, "invalid-request");
+        refuse("GET /v1/cluster/backup\\?(history|eviction|max-age|tokens)=true", 400, "invalid-request");
 
         assertThat(shell.run("backup", "create", "--file", file()))
                 .as(shell.err.toString())
                 .isZero();
 
         assertThat(shell.rows()).contains("history|false");
-        assertThat(shell.tap().lines()).hasSize(4);
+        assertThat(shell.tap().lines()).hasSize(5);
     }
 
     @ParameterizedTest

@@ -69,7 +69,8 @@ class DoctorTest {
             assertThat(finding.measured().text()).isNotEmpty();
         });
         assertThat(findings.stream().map(Finding::check).distinct())
-                .containsExactlyElementsOf(EnumSet.complementOf(EnumSet.of(Check.PROTECTION, Check.NAMESPACE)));
+                .containsExactlyElementsOf(
+                        EnumSet.complementOf(EnumSet.of(Check.PROTECTION, Check.NAMESPACE, Check.TOKEN)));
     }
 
     @Test
@@ -161,6 +162,12 @@ class DoctorTest {
                                         Long.toString(HealthyMembers.NOW
                                                 .plusSeconds(99)
                                                 .toEpochMilli()))),
+                        third(
+                                AS_IT_IS,
+                                body -> body.replace(
+                                        "\"peers\":",
+                                        "\"expiringTokens\":[{\"application\":\"shop\",\"id\":\"t1\","
+                                                + "\"endsAt\":\"2027-01-01T00:00:00Z\"}],\"peers\":")),
                         HealthyMembers.with(HealthyMembers.member("n3", AS_IT_IS, AS_IT_IS, 9_999)),
                         new Answers(List.of(HealthyMembers.member("n1")), List.of(), StoreFacts.NONE)),
                 Stream.of(ExitCodes.UNAVAILABLE, ExitCodes.REFUSED, ExitCodes.NOT_FOUND, ExitCodes.FAILED)

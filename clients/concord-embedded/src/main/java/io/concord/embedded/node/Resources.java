@@ -15,6 +15,7 @@ import io.concord.server.http.caches.ReportResource;
 import io.concord.server.http.cluster.BackupResource;
 import io.concord.server.http.cluster.ClusterResource;
 import io.concord.server.http.cluster.RestoreResource;
+import io.concord.server.http.cluster.TokenRestoreResource;
 import io.concord.server.http.entries.EntryWriter;
 import io.concord.server.http.entries.KvResource;
 import io.concord.server.http.entries.LeaseResource;
@@ -78,6 +79,7 @@ final class Resources {
             BackupResource.class,
             ClusterResource.class,
             RestoreResource.class,
+            TokenRestoreResource.class,
             KvResource.class,
             LeaseResource.class,
             NamespaceKvResource.class,

@@ -206,6 +206,16 @@ final class AuditedOperation implements DataOperation.Handler<AuditEvent>, Admin
     }
 
     @Override
+    public AuditEvent restoreTokens(Administration.RestoreTokens restore) {
+        var tokens = restore.saved().tokens().stream()
+                .map(token -> new AuditEvent()
+                        .with("tokenId", token.id().text())
+                        .with("name", token.bearer().name())
+                        .with("keyId", token.key().text()));
+        return named("restore-tokens").with("tokens", tokens.toList());
+    }
+
+    @Override
     public AuditEvent abortRestore(Administration.AbortRestore abort) {
         return named("abort-restore").with("restore", abort.restoreId());
     }

@@ -6,6 +6,7 @@ import io.concord.server.config.AccessSettings;
 import io.concord.server.config.HttpsSettings.ClientCertificates;
 import io.concord.server.http.audit.RequestAuditRecord;
 import io.concord.server.service.Caller;
+import io.concord.server.service.ExpiringTokens;
 import io.concord.server.service.ReplicatedLog;
 import io.concord.server.service.RequestFailure;
 import io.concord.server.token.CallerCache;
@@ -27,12 +28,16 @@ import java.util.function.Function;
 public final class Callers {
     private static final int TOKENS_MAX = 10_000;
 
+    /** These requests show no application: {@code concord doctor} must not report its own token. */
+    private static final String OPERATORS_ROUTES = "/v1/cluster/";
+
     private final AccessSettings access;
     private final ClientCertificates clients;
     private final ReplicatedLog log;
     private final OwnTokens own;
     private final SecretProofs proofs;
     private final IdentityProvider provider;
+    private final ExpiringTokens expiring;
     private final Clock clock;
     private final CallerCache cache = new CallerCache(TOKENS_MAX);
     private final WarmUpToken warmUp = new WarmUpToken();
@@ -44,6 +49,7 @@ public final class Callers {
             OwnTokens own,
             SecretProofs proofs,
             IdentityProvider provider,
+            ExpiringTokens expiring,
             Clock clock) {
         this.access = access;
         this.clients = clients;
@@ -51,6 +57,7 @@ public final class Callers {
         this.own = own;
         this.proofs = proofs;
         this.provider = provider;
+        this.expiring = expiring;
         this.clock = clock;
     }
 
@@ -66,6 +73,9 @@ public final class Callers {
         var caller = known(request, response).withAuditRecord(auditRecord);
         auditRecord.identified(caller);
         caller.admittedTo(log.localView());
+        if (!request.getRequestURI().contains(OPERATORS_ROUTES)) {
+            noteUse(caller);
+        }
         return caller;
     }
 
@@ -105,11 +115,19 @@ public final class Callers {
                     "the key that signed the token of this connection is no longer valid; use another token");
         }
         asking.admittedTo(log.localView());
+        noteUse(asking);
         return asking;
     }
 
     public WarmUpToken warmUpToken() {
         return warmUp;
+    }
+
+    private void noteUse(Caller caller) {
+        // A connection keeps its certificate after a renewal, so the end of that certificate tells nothing.
+        if (!caller.author().issuer().startsWith(CertificateCaller.ISSUER_PREFIX)) {
+            expiring.usedBy(caller);
+        }
     }
 
     private Caller known(HttpServletRequest request, HttpServletResponse response) {

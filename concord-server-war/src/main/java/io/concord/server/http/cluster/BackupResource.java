@@ -38,11 +38,18 @@ public class BackupResource extends StoreResource {
     @GET
     public CompletionStage<Response> backUp() {
         var query = query(Set.of(
-                QueryParameters.TIMEOUT, QueryParameters.HISTORY, QueryParameters.EVICTION, QueryParameters.MAX_AGE));
+                QueryParameters.TIMEOUT,
+                QueryParameters.HISTORY,
+                QueryParameters.EVICTION,
+                QueryParameters.MAX_AGE,
+                QueryParameters.TOKENS));
         int withoutEviction = query.flag(QueryParameters.HISTORY) ? FormatLevel.HISTORY : FormatLevel.FIRST;
         int withoutMaxAge = query.flag(QueryParameters.EVICTION) ? FormatLevel.CACHES : withoutEviction;
         int level = query.flag(QueryParameters.MAX_AGE) ? FormatLevel.FOURTH : withoutMaxAge;
-        return streams.continued(backups.backUp(caller(), requests.deadline(query)), backup -> response(backup, level));
+        boolean withTokens = query.flag(QueryParameters.TOKENS);
+        return streams.continued(
+                backups.backUp(caller(), requests.deadline(query)),
+                backup -> response(backup, withTokens ? backups.fullLevel() : level));
     }
 
     private static Response response(OnlineBackup backup, int level) {

@@ -3,6 +3,7 @@ package io.concord.server.http.cluster;
 import static io.concord.server.json.JsonFactory.JSON;
 import static io.concord.server.service.SelfReport.millis;
 
+import io.concord.core.doctor.ExpiringToken;
 import io.concord.core.doctor.StoreFacts;
 import io.concord.server.service.NodeDiagnosis;
 import io.concord.server.service.ProbedPeer;
@@ -36,6 +37,11 @@ final class DiagnosisJson {
         found.syncs().ifPresent(syncs -> object.add("sync", described(syncs)));
         if (!found.store().equals(StoreFacts.NONE)) {
             object.add("store", described(found.store()));
+        }
+        if (!found.expiringTokens().isEmpty()) {
+            var tokens = JSON.createArrayBuilder();
+            found.expiringTokens().forEach(token -> tokens.add(described(token)));
+            object.add("expiringTokens", tokens);
         }
         if (!found.gaps().isEmpty()) {
             object.add("gaps", JSON.createArrayBuilder(found.gaps()));
@@ -81,5 +87,12 @@ final class DiagnosisJson {
                 .ifPresent(contact -> object.add("roundTripMillis", millis(contact.roundTrip()))
                         .add("clockOffsetMillis", contact.clockOffset().toMillis()));
         return object;
+    }
+
+    private static JsonObjectBuilder described(ExpiringToken token) {
+        return JSON.createObjectBuilder()
+                .add("application", token.application())
+                .add("id", token.id())
+                .add("endsAt", token.end().toString());
     }
 }

@@ -200,6 +200,11 @@ public final class OutcomeJson implements DataOutcome.Handler<JsonObject>, Admin
     }
 
     @Override
+    public JsonObject tokensRestored(AdministrationOutcome.TokensRestored restored) {
+        return head("tokens-restored", restored).add("count", restored.valid()).build();
+    }
+
+    @Override
     public JsonObject signingKeyRemoved(AdministrationOutcome.SigningKeyRemoved removed) {
         return head("signing-key-removed", removed)
                 .add("existed", removed.existed())

@@ -4,6 +4,7 @@ import io.concord.core.format.ByteReader;
 import io.concord.core.format.ByteWriter;
 import io.concord.core.format.Format;
 import io.concord.core.format.FormatException;
+import io.concord.core.format.FormatLevel;
 import io.concord.core.format.FormatVersions;
 import io.concord.core.model.Author;
 import io.concord.core.model.Namespace;
@@ -51,6 +52,7 @@ import java.util.Optional;
  * 16 Delayed i64 subscriber
  * 17 Noticed u16 count; for each: string namespace, bool clear, string sender, i64 count
  * 18 Lags    u16 count; for each: i64 subscriber, i64 ms
+ * 19 Examined, from level 7 on: i64 id, the expiring tokens and the report in {@link SelfReportFormat}
  * </pre>
  *
  * <p>Tags from 6 on go only to members that announce their level, so the format keeps its version.
@@ -75,6 +77,7 @@ final class PeerMessageCodec {
     private static final int DELAYED = 16;
     private static final int NOTICED = 17;
     private static final int LAGS = 18;
+    private static final int EXAMINED_WITH_TOKENS = 19;
 
     private static final int APPLIED = 0;
     private static final int NOT_LEADER = 1;
@@ -99,7 +102,7 @@ final class PeerMessageCodec {
         } else if (message instanceof PeerMessage.Examine examine) {
             out.u8(EXAMINE).i64(examine.id());
         } else if (message instanceof PeerMessage.Examined examined) {
-            SelfReportFormat.write(out.u8(EXAMINED).i64(examined.id()), examined.report());
+            writeExamined(out, examined, level);
         } else if (message instanceof PeerMessage.Reads reads) {
             out.u8(READS).list(reads.reports(), PeerMessageCodec::writeReads);
         } else if (message instanceof PeerMessage.Claim question) {
@@ -129,6 +132,16 @@ final class PeerMessageCodec {
             writeOfNotices(out, message);
         }
         return out.toByteArray();
+    }
+
+    private static void writeExamined(ByteWriter out, PeerMessage.Examined examined, int level) {
+        var tokens = examined.report().condition().expiringTokens();
+        if (level < FormatLevel.SEVENTH || tokens.isEmpty()) {
+            out.u8(EXAMINED).i64(examined.id());
+        } else {
+            SelfReportFormat.writeTokens(out.u8(EXAMINED_WITH_TOKENS).i64(examined.id()), tokens);
+        }
+        SelfReportFormat.write(out, examined.report());
     }
 
     private static void writeOfNotices(ByteWriter out, PeerMessage message) {
@@ -186,7 +199,9 @@ final class PeerMessageCodec {
             case LAGS -> new PeerMessage.Lags(readLags(in));
             case NOTICED -> new PeerMessage.Noticed(readNoticed(in));
             case EXAMINE -> new PeerMessage.Examine(in.i64());
-            case EXAMINED -> new PeerMessage.Examined(in.i64(), SelfReportFormat.read(in));
+            case EXAMINED -> new PeerMessage.Examined(in.i64(), SelfReportFormat.read(in, List.of()));
+            case EXAMINED_WITH_TOKENS ->
+                new PeerMessage.Examined(in.i64(), SelfReportFormat.read(in, SelfReportFormat.readTokens(in)));
             default -> throw FormatException.unknownTag(FORMAT, tag);
         };
         in.expectEnd();

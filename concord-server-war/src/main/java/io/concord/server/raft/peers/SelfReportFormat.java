@@ -1,5 +1,6 @@
 package io.concord.server.raft.peers;
 
+import io.concord.core.doctor.ExpiringToken;
 import io.concord.core.doctor.MemberFacts.Certificate;
 import io.concord.core.doctor.MemberFacts.ClusterView;
 import io.concord.core.doctor.MemberFacts.Condition;
@@ -22,7 +23,7 @@ import java.util.stream.Stream;
 /**
  * The binary format of a {@link SelfReport}: the components of each record in their order. Whole numbers are i64, fractions have
  * the bits of a double, and times are i64 milliseconds. A list begins with its u16 size, and an optional value with a bool. The
- * latency buckets have a fixed number and no size.
+ * latency buckets have a fixed number and no size. The expiring tokens are apart, because earlier releases do not know them.
  */
 final class SelfReportFormat {
     private SelfReportFormat() {}
@@ -37,11 +38,24 @@ final class SelfReportFormat {
         requests.latency().forEach(out::i64);
     }
 
-    static SelfReport read(ByteReader in) {
+    static void writeTokens(ByteWriter out, List<ExpiringToken> tokens) {
+        writeList(
+                out,
+                tokens,
+                token -> out.string(token.application())
+                        .string(token.id())
+                        .i64(token.end().toEpochMilli()));
+    }
+
+    static List<ExpiringToken> readTokens(ByteReader in) {
+        return list(in.u16(), () -> new ExpiringToken(in.string(), in.string(), Instant.ofEpochMilli(in.i64())));
+    }
+
+    static SelfReport read(ByteReader in, List<ExpiringToken> tokens) {
         return new SelfReport(
                 Instant.ofEpochMilli(in.i64()),
                 clusterView(in),
-                condition(in),
+                condition(in, tokens),
                 list(in.u16(), () -> peer(in)),
                 new Traffic.Counts(in.i64(), in.i64(), in.i64(), in.i64(), list(Traffic.BUCKETS, in::i64)));
     }
@@ -97,7 +111,7 @@ final class SelfReportFormat {
         writeList(out, condition.gaps(), out::string);
     }
 
-    private static Condition condition(ByteReader in) {
+    private static Condition condition(ByteReader in, List<ExpiringToken> tokens) {
         return new Condition(
                 in.string(),
                 Instant.ofEpochMilli(in.i64()),
@@ -110,7 +124,8 @@ final class SelfReportFormat {
                 list(in.u16(), () -> certificate(in)),
                 list(in.u16(), in::string),
                 // The age of the provider's keys is not sent: released members refuse a longer report.
-                Optional.empty());
+                Optional.empty(),
+                tokens);
     }
 
     private static Sync sync(ByteReader in) {

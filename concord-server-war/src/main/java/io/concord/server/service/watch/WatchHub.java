@@ -17,6 +17,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Runs all watches of a node, from their first event to their last.
@@ -84,6 +85,11 @@ public final class WatchHub implements AutoCloseable {
     /** Returns the number of watches and of other requests that have a place. */
     public int count() {
         return places.taken();
+    }
+
+    /** Returns the caller of each open watch. */
+    public Stream<Caller> callers() {
+        return watchers.keySet().stream().map(Watcher::caller);
     }
 
     /** Ends the watches of the selected callers. Each client receives the reason, unless its connection accepts no data. */

@@ -17,6 +17,7 @@ import io.concord.server.http.callers.IdentityProvider;
 import io.concord.server.ops.FakeCluster;
 import io.concord.server.service.BatchLimits;
 import io.concord.server.service.BatchService;
+import io.concord.server.service.ExpiringTokens;
 import io.concord.server.service.MemoryGuard;
 import io.concord.server.service.MemoryLog;
 import io.concord.server.service.StoreLimits;
@@ -40,6 +41,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The parts of a node that an endpoint needs, with a store in memory.
@@ -119,6 +121,7 @@ public record EndpointNode(NodeConfig config, MemoryLog log, StoreService store,
                 new OwnTokens("concord", Duration.ZERO, key -> Optional.empty()),
                 new SecretProofs(secret, "concord", Duration.ZERO),
                 IdentityProvider.ofContainer(config.access(), Optional.empty()),
+                new ExpiringTokens(log::localView, Stream::empty, Clock.systemUTC()),
                 Clock.systemUTC());
     }
 

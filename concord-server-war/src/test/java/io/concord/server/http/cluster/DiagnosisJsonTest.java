@@ -31,6 +31,7 @@ class DiagnosisJsonTest {
                         List.of(new NodeDiagnosis.Certificate("cluster", end)),
                         List.of(gaps),
                         Optional.empty(),
+                        List.of(),
                         List.of(peer),
                         StoreFacts.NONE))
                 .build();

@@ -144,6 +144,7 @@ class CheckupTest {
                         () -> certificates,
                         () -> List.of(gaps),
                         Optional::empty,
+                        List::of,
                         node.peers(),
                         () -> 0,
                         node.subscribers()::delaysWithin),

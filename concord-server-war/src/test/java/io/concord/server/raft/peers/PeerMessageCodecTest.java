@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.concord.core.command.ReplyCodec;
+import io.concord.core.doctor.ExpiringToken;
 import io.concord.core.doctor.MemberFacts;
 import io.concord.core.format.FormatException;
 import io.concord.core.format.FormatVersions;
@@ -65,7 +66,7 @@ class PeerMessageCodecTest {
         };
     }
 
-    private static SelfReport selfReport() {
+    private static SelfReport selfReport(ExpiringToken... tokens) {
         var now = Instant.parse("2026-01-01T00:00:00Z");
         var members = List.of(
                 new MemberFacts.Member("n1", true, false, Optional.empty(), Optional.empty()),
@@ -85,7 +86,8 @@ class PeerMessageCodecTest {
                         Optional.of(new MemberFacts.Sync(9, Duration.ofMinutes(8), 0.5, 1.5, 2.5)),
                         List.of(new MemberFacts.Certificate("https", Optional.of(now.plusSeconds(60)))),
                         List.of("Add a bell."),
-                        Optional.empty()),
+                        Optional.empty(),
+                        List.of(tokens)),
                 List.of(new MemberFacts.Peer("n3", "h3:7800", Optional.of("open"), Optional.of(0.8), Optional.of(-7L))),
                 new Traffic.Counts(
                         1, 2, 3, 4, LongStream.range(0, Traffic.BUCKETS).boxed().toList()));
@@ -129,5 +131,18 @@ class PeerMessageCodecTest {
         assertThatThrownBy(() -> PeerMessageCodec.decode(new byte[] {9, 1}, 0, 2, FormatVersions.CURRENT))
                 .isInstanceOf(FormatException.class)
                 .hasMessageContaining("version 9");
+    }
+
+    @Test
+    void expiring_tokens_are_sent_from_level_7_on() {
+        var message = new PeerMessage.Examined(13, selfReport(new ExpiringToken("shop", "t1", Instant.EPOCH)));
+
+        var bytes = PeerMessageCodec.encode(message, FormatVersions.CURRENT, 7);
+
+        assertThat(PeerMessageCodec.decode(bytes, 0, bytes.length, FormatVersions.CURRENT))
+                .isEqualTo(message);
+        assertThat(PeerMessageCodec.encode(message, FormatVersions.CURRENT, 6))
+                .isEqualTo(
+                        PeerMessageCodec.encode(new PeerMessage.Examined(13, selfReport()), FormatVersions.CURRENT, 6));
     }
 }

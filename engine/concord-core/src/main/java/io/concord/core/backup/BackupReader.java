@@ -6,13 +6,16 @@ import io.concord.core.format.FormatException;
 import io.concord.core.format.FormatLevel;
 import io.concord.core.format.Sha256;
 import io.concord.core.model.InvalidValueException;
+import io.concord.core.model.Limits;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,11 +30,12 @@ public final class BackupReader {
     private final DigestInputStream in;
     private final int version;
     private final BackupHeader header;
+    private final List<SavedTokens> tokens;
     private BackupTally tally = BackupTally.NOTHING;
     private @Nullable BackupTotals totals;
 
     /**
-     * Reads the header. The stream stays open.
+     * Reads the header and the tokens. The stream stays open.
      *
      * @throws FormatException if the stream does not begin with a backup of a known version
      */
@@ -41,8 +45,11 @@ public final class BackupReader {
         if (!Arrays.equals(in.readNBytes(BackupWriter.MAGIC.length), BackupWriter.MAGIC)) {
             throw new FormatException("not a backup file: it does not begin with CNCDBKUP");
         }
-        this.version = readVersion();
+        int first = readVersion(BackupWriter.VERSION);
+        boolean hasTokens = first > BackupWriter.VERSION_WITHOUT_TOKENS;
+        this.version = hasTokens ? readVersion(BackupWriter.VERSION_WITHOUT_TOKENS) : first;
         this.header = readHeader();
+        this.tokens = hasTokens ? readTokens() : List.of();
     }
 
     /** Returns the highest {@link BackupRecord#level} that the version of the file allows. */
@@ -52,6 +59,11 @@ public final class BackupReader {
 
     public BackupHeader header() {
         return header;
+    }
+
+    /** Returns Concord's own tokens. Like the records, they are valid only once {@link #totals} has returned. */
+    public List<SavedTokens> tokens() {
+        return tokens;
     }
 
     /**
@@ -112,10 +124,10 @@ public final class BackupReader {
         return readTotals(new ByteReader(RecordFormat.FORMAT, end, Integer.BYTES + 1, bytes - 1));
     }
 
-    private int readVersion() throws IOException {
+    private int readVersion(int newest) throws IOException {
         int found = new ByteReader(RecordFormat.FORMAT, readBytes(1)).u8();
-        if (found > BackupWriter.VERSION || found < BackupWriter.VERSION_WITHOUT_RULES) {
-            throw FormatException.unknownVersion(RecordFormat.FORMAT, found, BackupWriter.VERSION);
+        if (found > newest || found < BackupWriter.VERSION_WITHOUT_RULES) {
+            throw FormatException.unknownVersion(RecordFormat.FORMAT, found, newest);
         }
         return found;
     }
@@ -129,6 +141,16 @@ public final class BackupReader {
         } catch (InvalidValueException e) {
             throw new FormatException("backup has an invalid header: " + e.getMessage(), e);
         }
+    }
+
+    private List<SavedTokens> readTokens() throws IOException {
+        var parts = new ArrayList<SavedTokens>();
+        for (byte[] frame = readFrame(); frame.length > 0; frame = readFrame()) {
+            BackupTally.require(
+                    parts.size() * SavedTokens.TOKENS_MAX < Limits.TOKENS_MAX, "more tokens than a store can have");
+            parts.add(SavedTokens.decode(frame));
+        }
+        return List.copyOf(parts);
     }
 
     private BackupTotals readEnd(byte[] bytes) throws IOException {

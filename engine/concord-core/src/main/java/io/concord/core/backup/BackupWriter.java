@@ -10,6 +10,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
+import java.util.List;
 
 /**
  * Writes a backup file. Holds only one record in memory. Numbers are big-endian; a string is a u16 length and UTF-8. Version 5 of
@@ -28,13 +29,17 @@ import java.security.MessageDigest;
  * <p>A backup without a maximum age has version 4.
  * One without settings for eviction or names of authors has version 3, and one without history has version 2. Version 1 has no rules either,
  * and no number of rules in the end record; it is only read.
+ *
+ * <p>A backup with tokens has version 6, followed by a u8 with the version of its records. After the header, it has a frame for
+ * each {@link SavedTokens}, and an empty frame.
  */
 public final class BackupWriter {
     /** Media type of a backup file. */
     public static final String MEDIA_TYPE = "application/vnd.concord.backup";
 
     static final byte[] MAGIC = "CNCDBKUP".getBytes(StandardCharsets.US_ASCII);
-    static final int VERSION = 5;
+    static final int VERSION = 6;
+    static final int VERSION_WITHOUT_TOKENS = 5;
     static final int VERSION_WITHOUT_HISTORY = 2;
     static final int VERSION_WITHOUT_RULES = 1;
     static final int DIGEST_BYTES = 32;
@@ -53,10 +58,25 @@ public final class BackupWriter {
 
     /** Writes the header of a file for records up to a {@link BackupRecord#level}. The stream stays open, even after a failure. */
     public static BackupWriter begin(OutputStream to, BackupHeader header, int level) throws IOException {
+        return begin(to, header, level, List.of());
+    }
+
+    /** Writes the header and Concord's own tokens. */
+    public static BackupWriter begin(OutputStream to, BackupHeader header, int level, List<SavedTokens> tokens)
+            throws IOException {
         var writer = new BackupWriter(to);
         writer.out.write(MAGIC);
+        if (!tokens.isEmpty()) {
+            writer.out.write(VERSION);
+        }
         writer.out.write(VERSION_WITHOUT_HISTORY + level - FormatLevel.FIRST);
         writer.writeFrame(header.write().toByteArray());
+        for (var part : tokens) {
+            writer.writeFrame(part.encode());
+        }
+        if (!tokens.isEmpty()) {
+            writer.writeFrame(new byte[0]);
+        }
         return writer;
     }
 

@@ -4,6 +4,7 @@ import io.concord.core.access.Rule;
 import io.concord.core.backup.BackupHeader;
 import io.concord.core.backup.BackupRecord;
 import io.concord.core.backup.BackupTotals;
+import io.concord.core.backup.SavedTokens;
 import io.concord.core.history.HistoryPolicy;
 import io.concord.core.history.Scope;
 import io.concord.core.model.EntryName;
@@ -193,6 +194,14 @@ public sealed interface Administration extends Operation {
         }
     }
 
+    /** Makes tokens of a backup valid again. The submitter must have checked that the keys are authentic. */
+    record RestoreTokens(SavedTokens saved) implements Administration {
+        @Override
+        public <R> R accept(Handler<R> handler) {
+            return handler.restoreTokens(this);
+        }
+    }
+
     /** Ends a restore and discards the collected records. */
     record AbortRestore(long restoreId) implements Administration {
         @Override
@@ -264,6 +273,8 @@ public sealed interface Administration extends Operation {
         R restorePart(RestorePart restorePart);
 
         R finishRestore(FinishRestore finishRestore);
+
+        R restoreTokens(RestoreTokens restoreTokens);
 
         R abortRestore(AbortRestore abortRestore);
 

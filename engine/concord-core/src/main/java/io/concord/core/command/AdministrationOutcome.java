@@ -70,6 +70,19 @@ public sealed interface AdministrationOutcome extends Outcome {
         }
     }
 
+    /**
+     * Counts the tokens of a backup. The store had no room for the rest.
+     *
+     * @param valid tokens that the store accepts now
+     * @param ended tokens that have expired or are revoked
+     */
+    record TokensRestored(long revision, int valid, int ended) implements AdministrationOutcome {
+        @Override
+        public <R> R accept(Handler<R> handler) {
+            return handler.tokensRestored(this);
+        }
+    }
+
     /** The restore has this id and expects the part with this number next. */
     record RestoreUnderWay(long revision, long restoreId, long sequence) implements AdministrationOutcome {
         @Override
@@ -124,6 +137,8 @@ public sealed interface AdministrationOutcome extends Outcome {
         R signingKeyAdded(SigningKeyAdded signingKeyAdded);
 
         R signingKeyRemoved(SigningKeyRemoved signingKeyRemoved);
+
+        R tokensRestored(TokensRestored tokensRestored);
 
         R restoreUnderWay(RestoreUnderWay restoreUnderWay);
 

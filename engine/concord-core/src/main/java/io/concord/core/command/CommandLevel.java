@@ -19,6 +19,9 @@ public final class CommandLevel {
      * new tag of an existing one, must be listed here with a level from {@link io.concord.core.format.FormatVersions}.
      */
     public static int of(Operation operation) {
+        if (operation instanceof Administration.RestoreTokens) {
+            return FormatLevel.SEVENTH;
+        }
         if ((operation instanceof Subscribe subscribe && subscribe.relayed())
                 || (operation instanceof DataOperation.DeleteTagged tagged
                         && !tagged.within().isEmpty())) {

@@ -4,6 +4,7 @@ import io.concord.core.access.RuleFormat;
 import io.concord.core.backup.BackupRecord;
 import io.concord.core.backup.BackupTotals;
 import io.concord.core.backup.RecordFormat;
+import io.concord.core.backup.SavedTokens;
 import io.concord.core.format.ByteReader;
 import io.concord.core.format.ByteWriter;
 import io.concord.core.format.FormatException;
@@ -11,6 +12,7 @@ import io.concord.core.history.HistoryFormat;
 import io.concord.core.operation.DataFormat;
 import io.concord.core.operation.DataOperation;
 import io.concord.core.operation.Operation;
+import io.concord.core.token.TokenRecordFormat;
 import io.concord.core.wire.EntryFormat;
 import io.concord.core.wire.PreconditionFormat;
 import io.concord.core.wire.TokenFormat;
@@ -39,6 +41,7 @@ import java.util.List;
  * 41 delete that policy: scope
  * 42 purge history:      name
  * 44 set maximum age:    string namespace, i64 ms (0 none)
+ * 47 restore tokens:     bytes (see {@link SavedTokens})
  * 50 and above:          see {@link EditFormat}
  * </pre>
  *
@@ -64,6 +67,7 @@ public final class OperationFormat {
     private static final int DELETE_HISTORY_POLICY = 41;
     private static final int PURGE_HISTORY = 42;
     private static final int SET_MAX_AGE = 44;
+    private static final int RESTORE_TOKENS = 47;
 
     private OperationFormat() {}
 
@@ -107,6 +111,7 @@ public final class OperationFormat {
                 new Administration.FinishRestore(in.i64(), BackupTotals.readWithRules(in));
             case FINISH_RESTORE_WITHOUT_CACHES ->
                 new Administration.FinishRestore(in.i64(), BackupTotals.read(in), false);
+            case RESTORE_TOKENS -> new Administration.RestoreTokens(SavedTokens.decode(in.byteArray()));
             case ABORT_RESTORE -> new Administration.AbortRestore(in.i64());
             case PUT_HISTORY_POLICY -> new Administration.PutHistoryPolicy(HistoryFormat.readPolicy(in));
             case DELETE_HISTORY_POLICY -> new Administration.DeleteHistoryPolicy(HistoryFormat.readScope(in));
@@ -225,6 +230,11 @@ public final class OperationFormat {
         public ByteWriter setMaxAge(Administration.SetMaxAge set) {
             return EntryFormat.writeNamespace(out.u8(SET_MAX_AGE), set.namespace())
                     .i64(set.millis());
+        }
+
+        @Override
+        public ByteWriter restoreTokens(Administration.RestoreTokens restore) {
+            return out.u8(RESTORE_TOKENS).bytes(restore.saved().encode());
         }
 
         @Override

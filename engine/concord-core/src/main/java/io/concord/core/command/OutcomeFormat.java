@@ -9,6 +9,7 @@ import io.concord.core.operation.DataOutcomeFormat;
 import io.concord.core.operation.Outcome;
 import io.concord.core.operation.Refusal;
 import io.concord.core.operation.Reply;
+import io.concord.core.token.TokenRecordFormat;
 import java.util.List;
 
 /**
@@ -30,6 +31,7 @@ import java.util.List;
  * 31 restored:             totals of a backup without rules (see {@link BackupTotals}), i64 entries
  * 32 restore aborted:      bool existed
  * 33 restored with rules:  totals of a backup with rules, i64 entries, i32 rules left out
+ * 39 tokens restored:      i32 valid, i32 ended
  * 40 history changed:      bool existed, i64 dropped
  * 41 edited:               i32 each: created, updated, deleted, unchanged
  * 64 and above:            refusals, see {@link RefusalFormat}
@@ -49,6 +51,7 @@ public final class OutcomeFormat {
     private static final int RESTORED = 31;
     private static final int RESTORE_ABORTED = 32;
     private static final int RESTORED_WITH_RULES = 33;
+    private static final int TOKENS_RESTORED = 39;
     private static final int HISTORY_CHANGED = 40;
     private static final int EDITED = 41;
 
@@ -104,6 +107,7 @@ public final class OutcomeFormat {
             case RESTORE_UNDER_WAY -> new AdministrationOutcome.RestoreUnderWay(in.i64(), in.i64(), in.i64());
             case RESTORED ->
                 new AdministrationOutcome.Restored(in.i64(), BackupTotals.readWithoutRules(in), in.i64(), 0);
+            case TOKENS_RESTORED -> new AdministrationOutcome.TokensRestored(in.i64(), in.i32(), in.i32());
             case RESTORE_ABORTED -> new AdministrationOutcome.RestoreAborted(in.i64(), in.bool());
             case RESTORED_WITH_RULES ->
                 new AdministrationOutcome.Restored(in.i64(), BackupTotals.readWithRules(in), in.i64(), in.i32());
@@ -155,6 +159,11 @@ public final class OutcomeFormat {
         @Override
         public ByteWriter signingKeyRemoved(AdministrationOutcome.SigningKeyRemoved removed) {
             return head(SIGNING_KEY_REMOVED, removed).bool(removed.existed());
+        }
+
+        @Override
+        public ByteWriter tokensRestored(AdministrationOutcome.TokensRestored restored) {
+            return head(TOKENS_RESTORED, restored).i32(restored.valid()).i32(restored.ended());
         }
 
         @Override

@@ -7,6 +7,7 @@ import io.concord.core.format.FormatException;
 import io.concord.core.model.Namespace;
 import io.concord.core.operation.Refusal;
 import io.concord.core.operation.Refusal.Quota;
+import io.concord.core.token.TokenRecordFormat;
 import io.concord.core.wire.EntryFormat;
 import java.util.List;
 

@@ -34,6 +34,8 @@ public enum Check {
     NAMESPACE,
     /** Time until the certificate of a port expires. */
     CERTIFICATE,
+    /** Whether a connected application uses a token that expires soon. Only a warning is reported. */
+    TOKEN,
     /** Time since a member last read the keys of the identity provider. */
     PROVIDER_KEYS,
     /** Whether the server that hosts a member lacks a protection. Only a problem is reported. */

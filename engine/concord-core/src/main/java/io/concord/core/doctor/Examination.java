@@ -49,6 +49,7 @@ public record Examination(List<MemberFacts> members, StoreFacts store) {
                         ClockCheck.of(this),
                         members.stream().flatMap(member -> ConditionChecks.of(member, store)),
                         store.namespaces().stream(),
+                        TokenChecks.of(this),
                         more.stream())
                 .flatMap(findings -> findings)
                 .sorted(Comparator.comparing(Finding::check))

@@ -102,7 +102,8 @@ public record MemberFacts(
             Optional<Sync> sync,
             List<Certificate> certificates,
             List<String> gaps,
-            Optional<Instant> providerKeysReadAt) {}
+            Optional<Instant> providerKeysReadAt,
+            List<ExpiringToken> expiringTokens) {}
 
     /** The disk of the data directory, in bytes; -1 if the system does not report a size. */
     public record Disk(long freeBytes, long totalBytes, long logBytes) {}

@@ -5,7 +5,7 @@ import java.util.Optional;
 /**
  * The subject of a finding.
  *
- * @param name a member, an endpoint, {@link #CLUSTER} or {@link #HERE}
+ * @param name a member, an endpoint, an application, {@link #CLUSTER} or {@link #HERE}
  * @param peer the other member, if the finding is about a connection between two
  */
 public record Subject(String name, Optional<String> peer) {

@@ -57,6 +57,9 @@ public final class Thresholds {
     /** Also in alert ConcordCertificateNearlyEnded. Long enough for a long weekend. */
     public static final Duration CERTIFICATE_LEFT_PROBLEM = Duration.ofDays(3);
 
+    /** Also in alert ConcordTokenEnds. A token with a short life is reported later. */
+    public static final Duration TOKEN_LEFT_WARNING = Duration.ofDays(14);
+
     /** Also in alert ConcordProviderKeysOld. Several reads in a row have failed. */
     public static final Duration PROVIDER_KEYS_AGE_WARNING = Duration.ofMinutes(10);
 

@@ -26,6 +26,9 @@ public final class FormatLevel {
     /** The level from which a cluster takes 4,000 subscribers instead of 1,000. */
     public static final int SIXTH = 6;
 
+    /** The level from which backups have Concord's own tokens, and members tell each other which tokens expire soon. */
+    public static final int SEVENTH = 7;
+
     /** The highest level that fits into its field in the formats. */
     public static final int MAX = 0xFFFF;
 

@@ -107,6 +107,9 @@ public final class QueryParameters {
     /** Includes the maximum ages of caches in a backup, and all that {@link #EVICTION} includes. */
     public static final String MAX_AGE = "max-age";
 
+    /** Adds Concord's own tokens to a backup, and all that {@link #MAX_AGE} adds. */
+    public static final String TOKENS = "tokens";
+
     /** The key of a cached value as the store has it, such as {@code l:4711}. */
     public static final String STORED_KEY = "stored-key";
 

@@ -123,5 +123,8 @@ public final class Routes {
     /** Begins a restore; its parts and its end are below {@code /v1/cluster/restore/{id}}. */
     public static final String CLUSTER_RESTORE = "/v1/cluster/restore";
 
+    /** Makes tokens of a backup valid again. */
+    public static final String CLUSTER_RESTORE_TOKENS = "/v1/cluster/restore-tokens";
+
     private Routes() {}
 }

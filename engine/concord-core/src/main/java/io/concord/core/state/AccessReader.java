@@ -5,10 +5,10 @@ import static io.concord.core.state.SnapshotInput.require;
 
 import io.concord.core.access.Rules;
 import io.concord.core.access.StoredRule;
-import io.concord.core.command.TokenRecordFormat;
 import io.concord.core.state.SnapshotFormat.Header;
 import io.concord.core.token.SigningKey;
 import io.concord.core.token.TokenId;
+import io.concord.core.token.TokenRecordFormat;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

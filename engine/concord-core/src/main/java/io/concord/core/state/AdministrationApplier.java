@@ -160,4 +160,9 @@ final class AdministrationApplier implements Administration.Handler<Outcome> {
     public Outcome removeSigningKey(Administration.RemoveSigningKey remove) {
         return new TokenApplier(draft).remove(remove);
     }
+
+    @Override
+    public Outcome restoreTokens(Administration.RestoreTokens restore) {
+        return new TokenRestore(draft).apply(restore.saved());
+    }
 }

@@ -4,14 +4,16 @@ import io.concord.core.backup.BackupHeader;
 import io.concord.core.backup.BackupRecord;
 import io.concord.core.backup.BackupTotals;
 import io.concord.core.backup.BackupWriter;
+import io.concord.core.backup.SavedTokens;
 import io.concord.core.format.FormatLevel;
 import io.concord.core.model.EvictionSettings;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.List;
 
 /**
- * Writes a view as a backup: entries, namespaces, leases, revocations, access rules and history. A backup has no recent commits, remembered
- * requests, issued tokens or signing keys.
+ * Writes a view as a backup: entries, namespaces, leases, revocations, access rules, history, and Concord's own tokens. A backup has
+ * no recent commits or remembered requests.
  */
 final class Backup {
     private Backup() {}
@@ -19,7 +21,10 @@ final class Backup {
     static BackupTotals write(KeyspaceView view, History history, int levelMax, BackupHeader header, OutputStream out)
             throws IOException {
         int level = Math.min(levelMax, levelNeeded(view, history));
-        var backup = BackupWriter.begin(out, header, level);
+        var tokens = levelMax >= FormatLevel.SEVENTH
+                ? SavedTokens.partsOf(view.signingKeys(), view.tokens())
+                : List.<SavedTokens>of();
+        var backup = BackupWriter.begin(out, header, level, tokens);
         for (var lease : view.state().leases()) {
             backup.write(
                     new BackupRecord.SavedLease(lease.id(), lease.ttlMillis(), lease.deadlineMillis(), lease.owner()));

@@ -3,6 +3,7 @@ package io.concord.core.state;
 import io.concord.core.model.Author;
 import io.concord.core.model.Limits;
 import io.concord.core.model.Token;
+import io.concord.core.model.TokenSelector;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -51,6 +52,12 @@ final class Revocations implements Iterable<Revocation> {
 
     boolean has(long id) {
         return all.stream().anyMatch(revocation -> revocation.id() == id);
+    }
+
+    Optional<Revocation> find(TokenSelector tokens) {
+        return all.stream()
+                .filter(revocation -> revocation.tokens().equals(tokens))
+                .findFirst();
     }
 
     int size() {

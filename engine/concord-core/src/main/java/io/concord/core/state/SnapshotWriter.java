@@ -1,9 +1,9 @@
 package io.concord.core.state;
 
-import io.concord.core.command.TokenRecordFormat;
 import io.concord.core.format.ByteWriter;
 import io.concord.core.format.Sha256;
 import io.concord.core.model.Namespace;
+import io.concord.core.token.TokenRecordFormat;
 import io.concord.core.wire.EntryFormat;
 import io.concord.core.wire.EvictionFormat;
 import java.io.BufferedOutputStream;

@@ -114,7 +114,7 @@ final class TokenApplier {
             return new AdministrationRefusal.SigningKeyChanged(draft.revisionBefore(), current);
         }
         var key = tokens.key(remove.id());
-        key.ifPresent(known -> draft.replace(tokens.remove(known)));
+        key.ifPresent(known -> RemovedKeys.add(draft, known));
         return new AdministrationOutcome.SigningKeyRemoved(draft.revision(), key.isPresent());
     }
 }

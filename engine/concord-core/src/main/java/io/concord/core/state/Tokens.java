@@ -5,10 +5,12 @@ import io.concord.core.token.IssuedToken;
 import io.concord.core.token.SigningKey;
 import io.concord.core.token.TokenId;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,6 +60,15 @@ record Tokens(PersistentMap<TokenId, IssuedToken> byId, PersistentMap<Due, Token
         return keys.stream().filter(key -> key.id().equals(id)).findFirst();
     }
 
+    /** Returns when the last token of a key is forgotten; 0 if it has none. */
+    long lastDeadlineOf(TokenId key) {
+        return StreamSupport.stream(spliterator(), false)
+                .filter(token -> token.key().equals(key))
+                .mapToLong(IssuedToken::deadlineMillis)
+                .max()
+                .orElse(0);
+    }
+
     /** Adds a token, or replaces the one with the same id. */
     Tokens put(IssuedToken token) {
         var rest = byId.get(token.id()) == null ? this : remove(token.id());
@@ -76,6 +87,14 @@ record Tokens(PersistentMap<TokenId, IssuedToken> byId, PersistentMap<Due, Token
     Tokens put(SigningKey next, long atMillis) {
         var all = each(key -> key.isRetired() ? key : key.retiredAt(Math.max(1, atMillis)));
         all.add(next);
+        return withKeys(all);
+    }
+
+    /** Adds a key that only verifies. There must be a current key. */
+    Tokens putRetired(SigningKey retired) {
+        var all = new ArrayList<>(keys);
+        all.add(0, retired);
+        all.subList(0, keys.size()).sort(Comparator.comparingLong(SigningKey::createdMillis));
         return withKeys(all);
     }
 

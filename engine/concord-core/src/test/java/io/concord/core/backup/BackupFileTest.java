@@ -176,7 +176,7 @@ class BackupFileTest {
         byte[] newer = SampleBackup.file();
         newer[BackupWriter.MAGIC.length] = 9;
 
-        assertThat(refusal(newer)).hasMessage("backup has format version 9; this node reads 5: upgrade it");
+        assertThat(refusal(newer)).hasMessage("backup has format version 9; this node reads 6: upgrade it");
     }
 
     @Test
@@ -195,13 +195,13 @@ class BackupFileTest {
 
     @Test
     void a_false_length_does_not_reserve_memory() {
-        var lies = new ByteWriter().raw(ByteBuffer.wrap(BackupWriter.MAGIC)).u8(BackupWriter.VERSION);
+        var lies = new ByteWriter().raw(ByteBuffer.wrap(BackupWriter.MAGIC)).u8(BackupWriter.VERSION_WITHOUT_TOKENS);
         lies.i32(RecordFormat.RECORD_BYTES_MAX).u8(0);
 
         Corruption.checkBounded(lies.toByteArray(), BackupFileTest::assertRefused);
         assertThat(refusal(new ByteWriter()
                         .raw(ByteBuffer.wrap(BackupWriter.MAGIC))
-                        .u8(BackupWriter.VERSION)
+                        .u8(BackupWriter.VERSION_WITHOUT_TOKENS)
                         .i32(-1)
                         .toByteArray()))
                 .hasMessageContaining("a record of -1 bytes");

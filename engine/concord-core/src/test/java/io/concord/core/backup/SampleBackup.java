@@ -9,6 +9,7 @@ import io.concord.core.history.Point;
 import io.concord.core.history.Scope;
 import io.concord.core.history.Stamp;
 import io.concord.core.history.StoredPolicy;
+import io.concord.core.model.Author;
 import io.concord.core.model.Entry;
 import io.concord.core.model.Key;
 import io.concord.core.model.Lifetime;
@@ -16,6 +17,10 @@ import io.concord.core.model.Namespace;
 import io.concord.core.model.NamespaceSettings;
 import io.concord.core.model.Tags;
 import io.concord.core.model.TokenSelector;
+import io.concord.core.token.IssuedToken;
+import io.concord.core.token.SigningKey;
+import io.concord.core.token.TokenBearer;
+import io.concord.core.token.TokenId;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -119,5 +124,20 @@ public final class SampleBackup {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    public static SavedTokens tokens() {
+        var root = new Author("issuer", "root");
+        var key = new SigningKey(new TokenId("k1"), "public", "sealed", root, 1_000, 0, 9_000);
+        var token = new IssuedToken(
+                new TokenId("t1"),
+                new TokenBearer("shop", List.of("staff")),
+                key.id(),
+                root,
+                2_000,
+                8_000,
+                9_000,
+                Optional.empty());
+        return new SavedTokens(List.of(key), List.of(token));
     }
 }

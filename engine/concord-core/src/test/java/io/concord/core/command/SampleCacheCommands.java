@@ -1,6 +1,7 @@
 package io.concord.core.command;
 
 import io.concord.core.Samples;
+import io.concord.core.backup.SampleBackup;
 import io.concord.core.history.Scope;
 import io.concord.core.model.EntryName;
 import io.concord.core.model.Evictable;
@@ -40,6 +41,9 @@ public final class SampleCacheCommands {
         commands.put("command-v6-dismiss", new Command.Dismiss(100, List.of(4L), List.of(2L, 3L)));
         commands.put(
                 "command-v6-max-age", new Command.Write(origin, 5_000, new Administration.SetMaxAge(PRICES, 60_000)));
+        commands.put(
+                "command-v6-restore-tokens",
+                new Command.Write(origin, 5_000, new Administration.RestoreTokens(SampleBackup.tokens())));
         var copy = new Edit.Copy(Scope.prefix(PRICES, "a/"), Scope.prefix(PRICES, "b/"), false, true);
         commands.put(
                 "command-v5-bound-copy",

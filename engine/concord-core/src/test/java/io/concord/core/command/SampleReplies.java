@@ -85,6 +85,7 @@ final class SampleReplies {
                 new AdministrationOutcome.TokenRecorded(9, new TokenId("a1"), new TokenId("k1"), 1_000, 61_000));
         add("signing-key-added", new AdministrationOutcome.SigningKeyAdded(9, new TokenId("k1")));
         add("signing-key-removed", new AdministrationOutcome.SigningKeyRemoved(9, true));
+        add("tokens-restored", new AdministrationOutcome.TokensRestored(9, 3, 1));
         add("ticked", new Ticked(9, false));
         add("ticked-more", new Ticked(9, true));
         var refused = new Refusal.LeaseMissing(7, 3);

@@ -69,7 +69,8 @@ class ExaminationTest {
             assertThat(finding.measured().text()).isNotEmpty();
         });
         assertThat(findings.stream().map(Finding::check).distinct())
-                .containsExactlyElementsOf(EnumSet.complementOf(EnumSet.of(Check.PROTECTION, Check.NAMESPACE)));
+                .containsExactlyElementsOf(
+                        EnumSet.complementOf(EnumSet.of(Check.PROTECTION, Check.TOKEN, Check.NAMESPACE)));
     }
 
     @Test
@@ -323,5 +324,19 @@ class ExaminationTest {
 
         assertThat(finding.verdict()).isEqualTo(Verdict.WARNING);
         assertThat(finding.measured().text()).isEqualTo("1.0 (n1, n2), 1.1 (n3); Java 17");
+    }
+
+    @Test
+    void an_expiring_token_is_named_once_although_all_members_see_it() {
+        var tokens = List.of(
+                new ExpiringToken("shop", "t1", Patient.NOW.plus(Duration.ofDays(3))),
+                new ExpiringToken("mail", "", Patient.NOW));
+
+        assertThat(findings(all(member -> member.expiringTokens = tokens), Check.TOKEN))
+                .allMatch(finding -> finding.verdict() == Verdict.WARNING)
+                .map(finding -> finding.subject() + " " + finding.measured().text())
+                .containsExactly(
+                        "mail uses a token, which has expired at 2026-01-01T00:00:00Z",
+                        "shop uses the token t1, which expires in 3 d, at 2026-01-04T00:00:00Z");
     }
 }

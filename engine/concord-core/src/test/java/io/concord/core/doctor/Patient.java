@@ -40,6 +40,7 @@ final class Patient {
     Optional<Instant> httpsEnd = Optional.of(NOW.plus(Duration.ofDays(365)));
     Optional<Instant> clusterEnd = httpsEnd;
     Instant keysReadAt = NOW;
+    List<ExpiringToken> expiringTokens = List.of();
     List<String> gaps = List.of();
 
     private final String id;
@@ -85,7 +86,8 @@ final class Patient {
                 Optional.of(new Sync(1_024, Duration.ofSeconds(512), 1, syncP99Millis, syncMaxMillis)),
                 List.of(new Certificate("https", httpsEnd), new Certificate("cluster", clusterEnd)),
                 gaps,
-                Optional.of(keysReadAt));
+                Optional.of(keysReadAt),
+                expiringTokens);
         return new MemberFacts(endpoint, clocks, view, condition, List.copyOf(peers.values()));
     }
 }

@@ -529,6 +529,11 @@ final class NaiveRules implements DataOperation.Handler<Outcome>, Administration
     }
 
     @Override
+    public Outcome restoreTokens(Administration.RestoreTokens restore) {
+        throw new UnsupportedOperationException("the simulated log ends at level 3");
+    }
+
+    @Override
     public Outcome setMaxAge(Administration.SetMaxAge set) {
         throw new UnsupportedOperationException("the simulated log ends at level 3");
     }

@@ -1,12 +1,8 @@
-package io.concord.core.command;
+package io.concord.core.token;
 
 import io.concord.core.access.RuleFormat;
 import io.concord.core.format.ByteReader;
 import io.concord.core.format.ByteWriter;
-import io.concord.core.token.IssuedToken;
-import io.concord.core.token.SigningKey;
-import io.concord.core.token.TokenBearer;
-import io.concord.core.token.TokenId;
 import io.concord.core.wire.EntryFormat;
 
 /**
@@ -23,20 +19,20 @@ import io.concord.core.wire.EntryFormat;
 public final class TokenRecordFormat {
     private TokenRecordFormat() {}
 
-    static ByteWriter writeBearer(ByteWriter out, TokenBearer bearer) {
+    public static ByteWriter writeBearer(ByteWriter out, TokenBearer bearer) {
         out.string(bearer.name()).list(bearer.groups(), ByteWriter::string);
         return RuleFormat.writeGrants(out, bearer.grants());
     }
 
-    static TokenBearer readBearer(ByteReader in) {
+    public static TokenBearer readBearer(ByteReader in) {
         return new TokenBearer(in.string(), in.list(ByteReader::string), RuleFormat.readGrants(in));
     }
 
-    static ByteWriter writeId(ByteWriter out, TokenId id) {
+    public static ByteWriter writeId(ByteWriter out, TokenId id) {
         return out.string(id.text());
     }
 
-    static TokenId readId(ByteReader in) {
+    public static TokenId readId(ByteReader in) {
         return new TokenId(in.string());
     }
 
