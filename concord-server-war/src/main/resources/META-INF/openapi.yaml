@@ -7191,6 +7191,7 @@ components:
         rulesLeftOut: { $ref: '#/components/schemas/Count' }
         digest: { type: string }
         dropped: { $ref: '#/components/schemas/Count' }
+        count: { $ref: '#/components/schemas/Count' }
         changes: { $ref: '#/components/schemas/Edited' }
     OutcomeOfRequest:
       type: object
