@@ -31,7 +31,7 @@ final class Admission {
         }
         return "member '" + envelope.from()
                 + "' has a new data directory and wants to found a cluster; this is cluster " + cluster
-                + ". It has no vote until an operator promotes it: set concord.cluster.bootstrap=false there";
+                + ". It has no vote until it is promoted: set concord.cluster.bootstrap=false there";
     }
 
     /** Returns whether the message is one that a newcomer sends to a leader that it follows. */

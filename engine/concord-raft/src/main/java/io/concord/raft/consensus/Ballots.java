@@ -15,9 +15,8 @@ final class Ballots {
     /** Every member votes, even one that does not know yet that it is a voter. The candidate counts only the voters. */
     static void onVote(Member member, Role role, Envelope envelope, Message.Vote vote) {
         var candidate = envelope.from();
-        var free = member.hardState().votedFor() == null
-                || member.hardState().votedFor().equals(candidate)
-                || !member.guards(Safeguard.VOTE_ONCE);
+        // Not even the same id gets the vote again: the second request may come from another process with that id.
+        var free = member.hardState().votedFor() == null || !member.guards(Safeguard.VOTE_ONCE);
         var granted = free
                 && (role.leader() == null || !member.guards(Safeguard.VOTE_ONCE))
                 && isUpToDate(member, vote.lastIndex(), vote.lastTerm());
@@ -29,7 +28,8 @@ final class Ballots {
                 follower.restartTimeout();
             }
         }
-        member.early(candidate, new Message.VoteAnswer(granted));
+        var answer = member.envelope(candidate, member.term(), new Message.VoteAnswer(granted));
+        member.outbox().early(answer.onlyFor(envelope.incarnation()));
     }
 
     /**

@@ -51,6 +51,9 @@ public final class Consensus {
             outbox().notice("member '" + envelope.from() + "' refused a message of this member: " + rejected.reason());
             return;
         }
+        if (member.role() instanceof Leader leader) {
+            leader.heard(envelope);
+        }
         var refusal = Admission.refusal(cluster(), membership(), member.levels(), envelope);
         if (refusal != null) {
             outbox().notice(refusal);
@@ -92,7 +95,7 @@ public final class Consensus {
         }
     }
 
-    /** Makes a learner a voter, or accepts the new disk of a voter. */
+    /** Makes a learner a voter, or takes the next of the two steps that accept the new disk of a voter. */
     public Proposed promote(String id, long now) {
         member.advance(now);
         return member.role() instanceof Leader leader
@@ -239,8 +242,10 @@ public final class Consensus {
         return member.role() instanceof Candidate;
     }
 
+    /** Returns whether this member has a vote. After a replacement of its disk, the vote must be committed. */
     public boolean isVoter() {
-        return membership().counts(self().id(), self().incarnation());
+        return membership().counts(self().id(), self().incarnation())
+                && !membershipAt(commitIndex()).isVacant(self().id());
     }
 
     public long commitIndex() {

@@ -18,6 +18,7 @@ final class Leader extends Role {
     private final HandOver handOver;
     private final ReadRounds reads = new ReadRounds();
     private final Replication replication;
+    private final DiskReplacements replacements;
     private long firstIndexOfTerm;
     private long heartbeatMillis;
 
@@ -28,6 +29,7 @@ final class Leader extends Role {
         this.peers = new Peers(member);
         this.handOver = new HandOver(member, peers);
         this.replication = new Replication(member);
+        this.replacements = new DiskReplacements(member, peers);
     }
 
     @Override
@@ -53,6 +55,7 @@ final class Leader extends Role {
             return;
         }
         handOver.giveUpLate();
+        replacements.proceed(changes());
         // Checked on every tick: read rounds send heartbeats as well, so the regular one may never be due.
         peers.forEach((id, peer) -> peer.resendAfter(2 * member.settings().heartbeatMillis(), member.now()));
         if (member.now() - heartbeatMillis >= member.settings().heartbeatMillis()) {
@@ -195,6 +198,11 @@ final class Leader extends Role {
     /** Begins to hand over leadership and returns the successor; empty if no voter can take over. */
     Optional<String> handOver() {
         return handOver.begin();
+    }
+
+    /** Records a message of any kind and term. */
+    void heard(Envelope envelope) {
+        replacements.heard(envelope);
     }
 
     MembershipChanges changes() {

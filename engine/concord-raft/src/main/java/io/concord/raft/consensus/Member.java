@@ -212,6 +212,10 @@ final class Member {
         return memberships.at(index);
     }
 
+    MembershipHistory memberships() {
+        return memberships;
+    }
+
     boolean membershipPending() {
         return memberships.newestIndex() > commitIndex;
     }

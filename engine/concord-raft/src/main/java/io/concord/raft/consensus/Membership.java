@@ -25,6 +25,9 @@ public record Membership(@Nullable UUID cluster, List<Voter> voters, int formatL
     /** The membership of a node that does not know its cluster yet. */
     public static final Membership NONE = new Membership(null, List.of(), FormatLevel.FIRST);
 
+    /** The incarnation of a vacant seat. No data directory has it, so every release counts such a voter as failed. */
+    private static final UUID NO_DISK = new UUID(0, 1);
+
     /**
      * A voting member.
      *
@@ -76,6 +79,11 @@ public record Membership(@Nullable UUID cluster, List<Voter> voters, int formatL
         return voter(id).filter(voter -> voter.matches(incarnation)).isPresent();
     }
 
+    /** Returns whether the old disk of a voter has lost its vote, and no other disk has got it yet. */
+    public boolean isVacant(String id) {
+        return voters.contains(new Voter(id, NO_DISK));
+    }
+
     public List<String> voterIds() {
         return voters.stream().map(Voter::id).toList();
     }
@@ -85,6 +93,10 @@ public record Membership(@Nullable UUID cluster, List<Voter> voters, int formatL
         var changed = new ArrayList<>(without(id).voters);
         changed.add(new Voter(id, incarnation));
         return new Membership(cluster, changed, formatLevel);
+    }
+
+    Membership vacating(String id) {
+        return with(id, NO_DISK);
     }
 
     Membership without(String id) {

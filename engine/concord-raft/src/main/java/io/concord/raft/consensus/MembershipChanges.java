@@ -17,21 +17,40 @@ final class MembershipChanges {
         this.leader = leader;
     }
 
-    /** Makes a learner a voter, or accepts the new disk of a voter. */
+    /**
+     * Makes a learner a voter, or takes the next step to accept the new disk of a voter: the first step vacates the seat, and the
+     * second fills it.
+     */
     Proposed promote(String id) {
+        var membership = member.membership();
+        if (id.equals(member.self().id()) && membership.hasVoter(id)) {
+            return promoteAgain(id);
+        }
         var peer = leader.progress(id);
         var incarnation = peer == null ? null : peer.incarnation();
         if (peer == null || incarnation == null) {
             return Proposed.refused("member '" + id + "' is not connected; start it first");
         }
-        if (member.membership().counts(id, incarnation)) {
-            return Proposed.refused("member '" + id + "' is a voter already");
+        if (membership.counts(id, incarnation)) {
+            return promoteAgain(id);
         }
         if (peer.mode() != Progress.Mode.REPLICATE || peer.matchIndex() < member.commitIndex() - PROMOTION_LAG_MAX) {
             return Proposed.refused("member '" + id + "' has the log up to " + peer.matchIndex() + " of "
                     + member.commitIndex() + "; promote it once it has caught up");
         }
-        return change(member.membership().with(id, incarnation));
+        var isTaken = membership.hasVoter(id) && !membership.isVacant(id);
+        return isTaken && member.guards(Safeguard.VACATE_BEFORE_REPLACING)
+                ? takeVote(id, membership.vacating(id))
+                : change(membership.with(id, incarnation));
+    }
+
+    /** Succeeds for a replaced disk, because its operator cannot know whether the leader was quicker. */
+    private Proposed promoteAgain(String id) {
+        var isLive = member.membership().voter(id).filter(this::isLive).isPresent();
+        if (!isLive || !leader.isReadable() || !member.memberships().wasReplaced(id)) {
+            return Proposed.refused("member '" + id + "' is a voter already");
+        }
+        return member.membershipPending() ? Proposed.at(member.memberships().newestIndex()) : Proposed.nothing();
     }
 
     Proposed remove(String id) {
@@ -39,10 +58,11 @@ final class MembershipChanges {
             return Proposed.refused("member '" + id + "' is no voter; voters are "
                     + String.join(", ", member.membership().voterIds()));
         }
-        var after = member.membership().without(id);
-        var live = after.voters().stream()
-                .filter(voter -> voter.id().equals(member.self().id()) || leader.isLive(voter))
-                .count();
+        return takeVote(id, member.membership().without(id));
+    }
+
+    private Proposed takeVote(String id, Membership after) {
+        var live = after.voters().stream().filter(this::isLive).count();
         if (after.voters().isEmpty() || live < after.majority()) {
             return Proposed.refused("without member '" + id + "' only " + live + " of "
                     + after.voters().size() + " voters would be reachable, but " + after.majority() + " are needed");
@@ -56,7 +76,7 @@ final class MembershipChanges {
      */
     Proposed raiseFormatLevel() {
         var missing = member.membership().voters().stream()
-                .filter(voter -> !voter.id().equals(member.self().id()) && !leader.isLive(voter))
+                .filter(voter -> !isLive(voter))
                 .map(Membership.Voter::id)
                 .toList();
         if (!missing.isEmpty()) {
@@ -77,6 +97,10 @@ final class MembershipChanges {
         }
         var isThere = newest == member.membership().formatLevel() && !member.membershipPending();
         return isThere ? Proposed.nothing() : change(member.membership().atLevel(newest));
+    }
+
+    private boolean isLive(Membership.Voter voter) {
+        return voter.id().equals(member.self().id()) || leader.isLive(voter);
     }
 
     private static String quoted(List<String> ids) {

@@ -45,6 +45,16 @@ final class MembershipHistory {
         return (entry == null ? byIndex.firstEntry() : entry).getValue();
     }
 
+    /** Returns whether a voter got its present vote by a replacement of its disk, as far as this history reaches. */
+    boolean wasReplaced(String id) {
+        var present = newest().voter(id);
+        return byIndex.descendingMap().values().stream()
+                .filter(earlier -> !earlier.voter(id).equals(present))
+                .findFirst()
+                .filter(earlier -> earlier.isVacant(id))
+                .isPresent();
+    }
+
     void add(Entry entry) {
         if (entry.kind() == Entry.Kind.MEMBERSHIP) {
             byIndex.put(entry.index(), MembershipCodec.decode(entry.data()));

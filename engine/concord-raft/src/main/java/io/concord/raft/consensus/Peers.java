@@ -100,6 +100,12 @@ final class Peers {
         return peer != null && member.connected().contains(voter.id()) && isLiveVoter(voter.id(), peer);
     }
 
+    /** Returns whether a member has answered lately, and with a data directory that has no vote. */
+    boolean answersWithoutVote(String id) {
+        var peer = byId.get(id);
+        return peer != null && isHeard(peer) && !member.membership().counts(id, peer.incarnation());
+    }
+
     /** Returns the voter with the longest log among those heard lately; null if there is none. */
     @Nullable String mostCompleteVoter() {
         return byId.entrySet().stream()

@@ -19,6 +19,11 @@ public enum Safeguard {
     VOTE_ONCE,
     /** A member that lost its disk has no vote. */
     COUNT_KNOWN_DISKS_ONLY,
+    /**
+     * The old disk of a voter loses its vote in one change, and the new disk gets it in the next. After a single change, each disk
+     * could be part of a majority, and the two majorities need not overlap.
+     */
+    VACATE_BEFORE_REPLACING,
     /** A leader serves a read only after a majority has confirmed that it still leads (Raft thesis §6.4). */
     CONFIRM_READS,
     /** A leader serves no reads before an entry of its term is committed (Raft thesis §6.4). */

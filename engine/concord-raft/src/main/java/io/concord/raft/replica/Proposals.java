@@ -10,8 +10,14 @@ final class Proposals {
 
     private final TreeMap<Long, Pending> byIndex = new TreeMap<>();
 
+    /** Several callers can wait for one change of the membership. */
     void add(long index, long term, Consumer<ProposalOutcome> whenDecided) {
-        byIndex.put(index, new Pending(term, whenDecided));
+        byIndex.merge(
+                index,
+                new Pending(term, whenDecided),
+                (first, next) -> first.term() == term
+                        ? new Pending(term, first.whenDecided().andThen(whenDecided))
+                        : next);
     }
 
     /** Returns whether a caller waits for the answer to an entry. */

@@ -53,7 +53,8 @@ public final class Replica {
     private long appliedIndex;
     private long appliedTerm;
     private long appliedTimeMillis;
-    private boolean confirmed;
+    private long firstLeaderCommitIndex = -1;
+    private boolean appliedLeadersEntry;
     private boolean applying;
     private long askedMillis = Long.MIN_VALUE / 2;
     private long committedSyncMillis = Long.MIN_VALUE / 2;
@@ -140,7 +141,17 @@ public final class Replica {
      * never if the change is refused.
      */
     public Proposed promote(String id, long now, Consumer<ProposalOutcome> whenDecided) {
-        return changing(consensus.promote(id, now), whenDecided);
+        var proposed = consensus.promote(id, now);
+        if (!consensus.membership().isVacant(id)) {
+            return changing(proposed, whenDecided);
+        }
+        return changing(proposed, vacated -> {
+            if (!(vacated instanceof ProposalOutcome.Applied)
+                    || promote(id, now, whenDecided).refusal() != null) {
+                // A leader fills the vacant seat as soon as it can.
+                whenDecided.accept(new ProposalOutcome.Lost());
+            }
+        });
     }
 
     /** Removes the vote of a member. {@code whenDecided} is called as in {@link #promote}. */
@@ -215,7 +226,7 @@ public final class Replica {
         storage.formatLevel(formatLevel());
         rememberCommitted(now);
         apply();
-        confirmed |= consensus.leader() != null && appliedTerm == consensus.term();
+        noteLeader();
         loseProposals();
         consensus.outbox().takeReads().forEach(read -> reads.ready(read.id(), read.index()));
         consensus.outbox().takeSnapshotsWanted().forEach(to -> transfers.send(to, now));
@@ -353,6 +364,18 @@ public final class Replica {
         return null;
     }
 
+    /** Needs all entries from before the start, because one of them may have given the vote to another disk. */
+    private boolean isConfirmed() {
+        return appliedLeadersEntry && appliedIndex >= firstLeaderCommitIndex;
+    }
+
+    private void noteLeader() {
+        if (firstLeaderCommitIndex < 0) {
+            firstLeaderCommitIndex = consensus.leaderCommitIndex();
+        }
+        appliedLeadersEntry |= consensus.leader() != null && appliedTerm == consensus.term();
+    }
+
     private void loseProposals() {
         proposals.loseAllBefore(consensus.isLeader() ? consensus.term() : Long.MAX_VALUE);
     }
@@ -368,7 +391,7 @@ public final class Replica {
                 consensus.leaderCommitIndex(),
                 appliedIndex,
                 storage.lastIndex(),
-                confirmed,
+                isConfirmed(),
                 snapshot == null ? 0 : snapshot.index(),
                 consensus.membership(),
                 formatLevel(),

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param leaderCommitIndex newest index that the leader reported as committed in the whole cluster; -1 until it has reported one
  * @param appliedIndex highest index that the member has applied
  * @param lastIndex highest index in its log
- * @param confirmed whether the member has applied, since its start, an entry of the term of its leader; before that, neither of
- *     them may know all that is committed
+ * @param confirmed whether the member has applied, since its start, an entry of the term of its leader, and all that a leader
+ *     first reported as committed; before that, neither of them may know all that is committed
  * @param snapshotIndex index of its newest snapshot; 0 if there is none
  * @param formatLevel committed format level of the cluster, as far as the member knows
  * @param snapshotFailed whether the last snapshot of its own state could not be written, so that its log grows

@@ -10,10 +10,11 @@ public final class StorageDamagedException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     StorageDamagedException(String file, String what) {
-        super(file + ": " + what
-                + ". This node must not run with this data: it may have lost what it acknowledged. Stop it,"
-                + " move its data directory away and start it with an empty one (concord.cluster.bootstrap=false). It"
-                + " copies everything from its peers as a learner. Then promote it with 'concord member replace'");
+        super(
+                file + ": " + what
+                        + ". This node must not run with this data: it may have lost what it acknowledged. Stop it,"
+                        + " move its data directory away and start it with an empty one (concord.cluster.bootstrap=false). It"
+                        + " copies everything from its peers as a learner. The leader or 'concord member replace' gives it its vote back");
     }
 
     /** Reports a file that does not follow its format: it is damaged, or another release wrote it. */

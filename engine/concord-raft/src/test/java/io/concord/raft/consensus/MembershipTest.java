@@ -38,7 +38,7 @@ class MembershipTest {
         assertThat(lab.member(wiped).commitIndex()).isEqualTo(lab.member(leader).commitIndex());
         assertThat(lab.member(wiped).isVoter()).isFalse();
         assertThat(lab.promote(leader, wiped).refusal()).isNull();
-        lab.deliver();
+        lab.pass(20);
         assertThat(lab.member(wiped).isVoter()).isTrue();
     }
 

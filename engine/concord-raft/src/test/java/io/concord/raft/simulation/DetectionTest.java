@@ -26,13 +26,14 @@ class DetectionTest {
             Bug.without(Safeguard.VOTE_ONCE, 2004),
             Bug.without(Safeguard.VOTE_FOR_COMPLETE_LOGS, 1001),
             Bug.without(Safeguard.COMMIT_VERIFIED_ONLY, 2004),
-            Bug.without(Safeguard.MATCH_PREVIOUS_ENTRY, 1001),
+            Bug.without(Safeguard.MATCH_PREVIOUS_ENTRY, 15),
             Bug.without(Safeguard.REPLACE_CONFLICTS_ONLY, 1002),
             Bug.without(Safeguard.CONFIRM_READS, 1022),
             Bug.without(Safeguard.READ_AFTER_OWN_ENTRY, 1002),
             Bug.without(Safeguard.COUNT_KNOWN_DISKS_ONLY, 2194),
+            Bug.without(Safeguard.VACATE_BEFORE_REPLACING, 11).withNewDisks(),
             Bug.without(Safeguard.CHANGE_ONE_AT_A_TIME, 2761),
-            Bug.without(Safeguard.TIME_FROM_NEWEST_ENTRY, 1001),
+            Bug.without(Safeguard.TIME_FROM_NEWEST_ENTRY, 2),
             new Bug("acknowledges before sync", 0, sound -> sound.withDisk(FakeDisk::ignoreSync)),
             new Bug("loses renamed snapshots", 0, sound -> sound.withDisk(FakeDisk::loseRenames)),
             new Bug("ignores checksums", 2052, sound -> sound.withDisk(FakeDisk::fitChecksums)),
@@ -44,6 +45,10 @@ class DetectionTest {
         static Bug without(Safeguard safeguard, long schedule) {
             return new Bug(
                     "without " + safeguard, schedule, sound -> sound.with(Simulation.Plan.SETTINGS.without(safeguard)));
+        }
+
+        Bug withNewDisks() {
+            return new Bug(name, schedule, sound -> plant.apply(sound).replacingAutomatically());
         }
 
         boolean isShownBy(long seed) {

@@ -8,21 +8,21 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.Random;
 import java.util.Set;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 
-/** Carries encoded messages. It may delay, duplicate, reorder or lose them. */
+/** Carries encoded messages between processes. It may delay, duplicate, reorder or lose them. */
 final class Network {
-    private record Link(String from, String to) {}
+    record Link(String from, String to) {}
 
     private final Timeline timeline;
     private final Random random;
-    private final Consumer<Envelope> arrival;
+    private final BiConsumer<Link, Envelope> arrival;
     private final Set<Link> cut = new HashSet<>();
     private double lossRate;
     private double repeatRate;
     private long delayMillisMax = 5;
 
-    Network(Timeline timeline, Random random, Consumer<Envelope> arrival) {
+    Network(Timeline timeline, Random random, BiConsumer<Link, Envelope> arrival) {
         this.timeline = timeline;
         this.random = random;
         this.arrival = arrival;
@@ -58,23 +58,23 @@ final class Network {
         return cut.contains(new Link(from, to));
     }
 
-    void send(Envelope envelope) {
+    void send(Link link, Envelope envelope) {
         var bytes = EnvelopeCodec.encode(envelope, FormatVersions.CURRENT.newest(Format.RAFT_MESSAGE));
-        deliver(envelope, bytes);
+        deliver(link, bytes);
         if (random.nextDouble() < repeatRate) {
-            deliver(envelope, bytes);
+            deliver(link, bytes);
         }
     }
 
-    private void deliver(Envelope envelope, byte[] bytes) {
+    private void deliver(Link link, byte[] bytes) {
         if (random.nextDouble() < lossRate) {
             return;
         }
         // A few messages are so late that the cluster has changed completely when they arrive.
         var late = random.nextInt(200) == 0 ? 40 * delayMillisMax : delayMillisMax;
         timeline.in(1 + random.nextLong(late), () -> {
-            if (!isCut(envelope.from(), envelope.to())) {
-                arrival.accept(EnvelopeCodec.decode(bytes, 0, bytes.length, FormatVersions.CURRENT));
+            if (!cut.contains(link)) {
+                arrival.accept(link, EnvelopeCodec.decode(bytes, 0, bytes.length, FormatVersions.CURRENT));
             }
         });
     }

@@ -21,24 +21,27 @@ final class SimulatedCluster {
     private final Timeline timeline = new Timeline();
     private final Ledger ledger = new Ledger();
     private final Network network;
+    private final SimulatedMember.World world;
     private final Map<String, SimulatedMember> members = new LinkedHashMap<>();
     private final Set<String> lost = new HashSet<>();
+    private final Set<SimulatedMember> retired = new HashSet<>();
 
-    SimulatedCluster(Random random, Simulation.Plan plan, Consumer<SimulatedMember> elected) {
+    SimulatedCluster(
+            Random random,
+            Simulation.Plan plan,
+            Consumer<SimulatedMember> elected,
+            Consumer<SimulatedMember> changedVoters) {
         this.random = random;
         this.plan = plan;
-        this.network = new Network(timeline, random, envelope -> {
-            var to = members.get(envelope.to());
-            if (to != null) {
-                to.receive(envelope);
-            }
-        });
-        var size = new int[] {1, 2, 3, 3, 3, 3, 3, 5, 5}[random.nextInt(9)];
+        this.network = new Network(
+                timeline, random, (link, envelope) -> member(link.to()).receive(link.from(), envelope));
+        var size = Math.max(
+                plan.settings().autoReplace() ? 3 : 1, new int[] {1, 2, 3, 3, 3, 3, 3, 5, 5}[random.nextInt(9)]);
         var founders = new ArrayList<String>();
         for (var i = 1; i <= size; i++) {
             founders.add("n" + i);
         }
-        var world = new SimulatedMember.World(
+        this.world = new SimulatedMember.World(
                 timeline,
                 random,
                 network,
@@ -47,8 +50,9 @@ final class SimulatedCluster {
                 List.copyOf(founders),
                 plan.flaw(),
                 plan.remembering(),
-                elected);
-        founders.forEach(id -> members.put(id, new SimulatedMember(world, id, newDisk())));
+                elected,
+                changedVoters);
+        founders.forEach(id -> members.put(id, new SimulatedMember(world, id, id, newDisk())));
     }
 
     Timeline timeline() {
@@ -64,10 +68,12 @@ final class SimulatedCluster {
     }
 
     List<SimulatedMember> members() {
-        return List.copyOf(members.values());
+        return members.values().stream()
+                .filter(member -> !retired.contains(member))
+                .toList();
     }
 
-    List<String> ids() {
+    List<String> names() {
         return List.copyOf(members.keySet());
     }
 
@@ -89,13 +95,27 @@ final class SimulatedCluster {
     }
 
     void up(SimulatedMember member) {
-        if (!member.isUp()) {
+        if (!member.isUp() && !retired.contains(member)) {
             member.disk().heal();
             // A member that lost its disk may still be told to found the cluster: the worst mistake that an operator
             // can make.
             member.start(lost.contains(member.id()) && random.nextBoolean());
             connectAll();
         }
+    }
+
+    /** Adds a second process with the id of a member and an empty disk, and does not start it. */
+    SimulatedMember addTwin(SimulatedMember of) {
+        var twin = new SimulatedMember(world, of.id(), of.id() + "-twin", newDisk());
+        members.put(twin.name(), twin);
+        lost.add(of.id());
+        return twin;
+    }
+
+    /** Stops a process for good. */
+    void retire(SimulatedMember process) {
+        process.kill();
+        retired.add(process);
     }
 
     void loseDisk(SimulatedMember victim) {
@@ -116,7 +136,10 @@ final class SimulatedCluster {
                 () -> members.values().forEach(member -> {
                     var ids = new HashSet<String>();
                     for (var other : members.values()) {
-                        if (other.isUp() && !network.isCut(other.id(), member.id()) && other != member) {
+                        if (other.isUp()
+                                && !network.isCut(other.name(), member.name())
+                                && !other.id().equals(member.id())) {
+                            member.sees(other);
                             ids.add(other.id());
                         }
                     }

@@ -15,8 +15,11 @@ import io.concord.raft.storage.FakeDisk;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
@@ -41,13 +44,19 @@ final class SimulatedMember {
             List<String> founders,
             UnaryOperator<RaftStorage> flaw,
             boolean remembering,
-            Consumer<SimulatedMember> elected) {}
+            Consumer<SimulatedMember> elected,
+            Consumer<SimulatedMember> changedVoters) {}
 
     private static final long TICK_MILLIS = 30;
     private static final long SNAPSHOT_LOG_BYTES = 3_000;
 
     private final World world;
     private final String id;
+    private final String name;
+    /** The process of each id that was seen last. Messages go there, as in the real transport. */
+    private final Map<String, String> addresses = new HashMap<>();
+
+    private final Map<UUID, String> addressesOfDisks = new HashMap<>();
     private FakeDisk disk;
     private List<Job> inbox = new ArrayList<>();
     private @Nullable DurableStorage storage;
@@ -58,14 +67,26 @@ final class SimulatedMember {
     private long pausedUntilMillis;
     private int run;
 
-    SimulatedMember(World world, String id, FakeDisk disk) {
+    SimulatedMember(World world, String id, String name, FakeDisk disk) {
         this.world = world;
         this.id = id;
+        this.name = name;
         this.disk = disk;
     }
 
     String id() {
         return id;
+    }
+
+    /** Returns the name of the process. It differs from the id only for a second process with that id. */
+    String name() {
+        return name;
+    }
+
+    /** Returns whether the readiness probe of this member would let an operator stop the next one. */
+    boolean isReady() {
+        var status = status();
+        return status != null && status.leader() != null && status.confirmed() && status.voter();
     }
 
     FakeDisk disk() {
@@ -119,8 +140,8 @@ final class SimulatedMember {
                             () -> world.timeline().now()),
                     random,
                     clock());
-            machine =
-                    new LedgerMachine(id, world.ledger(), random.nextInt(4) == 0 ? 600_000 : 100, world.remembering());
+            machine = new LedgerMachine(
+                    name, world.ledger(), random.nextInt(4) == 0 ? 600_000 : 100, world.remembering());
             replica = new Replica(
                     consensus,
                     opened,
@@ -166,7 +187,13 @@ final class SimulatedMember {
         post((member, now) -> member.connected(ids, now));
     }
 
-    void receive(Envelope envelope) {
+    void sees(SimulatedMember other) {
+        addresses.put(other.id, other.name);
+    }
+
+    void receive(String process, Envelope envelope) {
+        addresses.put(envelope.from(), process);
+        addressesOfDisks.put(envelope.incarnation(), process);
         post((member, now) -> member.receive(envelope, now));
     }
 
@@ -233,13 +260,15 @@ final class SimulatedMember {
             if (world.random().nextBoolean()) {
                 replica.reportCommits();
             }
-            var led = replica.status().leads();
+            var before = replica.status();
             replica.settle(now);
             var status = replica.status();
             if (status.leads()) {
-                world.ledger().leads(id, status.term());
-                if (!led) {
+                world.ledger().leads(name, status.term());
+                if (!before.leads()) {
                     world.elected().accept(this);
+                } else if (!before.membership().equals(status.membership())) {
+                    world.changedVoters().accept(this);
                 }
             }
         } catch (UncheckedIOException e) {
@@ -257,7 +286,10 @@ final class SimulatedMember {
 
         @Override
         public void send(Envelope envelope) {
-            world.network().send(envelope);
+            var to = envelope.toIncarnation() == null
+                    ? addresses.getOrDefault(envelope.to(), envelope.to())
+                    : addressesOfDisks.get(envelope.toIncarnation());
+            world.network().send(new Network.Link(name, Objects.requireNonNull(to)), envelope);
         }
 
         @Override
@@ -276,7 +308,7 @@ final class SimulatedMember {
 
         @Override
         public void notice(String text) {
-            Trace.line(world.timeline().now(), id, text);
+            Trace.line(world.timeline().now(), name, text);
         }
 
         @Override

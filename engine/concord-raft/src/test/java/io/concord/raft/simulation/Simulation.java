@@ -3,9 +3,11 @@ package io.concord.raft.simulation;
 import io.concord.raft.consensus.RaftStorage;
 import io.concord.raft.consensus.Settings;
 import io.concord.raft.storage.FakeDisk;
+import java.util.Objects;
 import java.util.Random;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /**
  * Runs one schedule: a cluster of one to five members, clients and faults, all derived from a seed. At the end the faults stop.
@@ -25,10 +27,15 @@ final class Simulation {
             long troubleMillis) {
         /** Small messages, so that entries that belong together arrive separately. */
         static final Settings SETTINGS =
-                new Settings(300, 30, 400, 3_000, Settings.of(300).safeguards());
+                new Settings(300, 30, 400, 3_000, false, Settings.of(300).safeguards());
 
         static Plan sound() {
             return new Plan(SETTINGS, storage -> storage, disk -> {}, true, 6_000);
+        }
+
+        /** Returns a plan with {@link NewDisks}, in which only the leader changes the voters. */
+        Plan replacingAutomatically() {
+            return new Plan(settings.withAutoReplace(true), flaw, diskFlaw, remembering, 2 * troubleMillis);
         }
 
         Plan with(Settings changed) {
@@ -49,7 +56,7 @@ final class Simulation {
     }
 
     /** The result of a schedule. */
-    record Result(long answers, long snapshotsInstalled) {}
+    record Result(long answers, long snapshotsInstalled, long voterChanges) {}
 
     private static final long PEACE_MILLIS = 8_000;
 
@@ -59,15 +66,18 @@ final class Simulation {
     private final Timeline timeline;
     private final Clients clients;
     private final Trouble trouble;
+    private final NewDisks newDisks;
+    private long voterChanges;
 
     private Simulation(long seed, Plan plan) {
         this.plan = plan;
         this.random = new Random(seed);
-        this.cluster = new SimulatedCluster(random, plan, this::elected);
+        this.cluster = new SimulatedCluster(random, plan, this::elected, this::changedVoters);
         this.timeline = cluster.timeline();
         // Clients retry their writes only in every other schedule.
         this.clients = new Clients(cluster, random, seed % 2 == 0);
-        this.trouble = new Trouble(cluster, random);
+        this.trouble = new Trouble(cluster, random, hasOperator());
+        this.newDisks = new NewDisks(cluster, trouble, random);
     }
 
     /**
@@ -83,16 +93,33 @@ final class Simulation {
         trouble.elected(leader);
     }
 
+    private void changedVoters(SimulatedMember leader) {
+        voterChanges++;
+        newDisks.changedVoters(leader);
+    }
+
+    private boolean hasOperator() {
+        return !plan.settings().autoReplace();
+    }
+
     private Result run() {
         cluster.members().forEach(member -> timeline.in(random.nextInt(500), () -> member.start(true)));
         cluster.connectAll();
         timeline.in(100, clients::act);
         timeline.in(500, trouble::cause);
+        if (!hasOperator()) {
+            newDisks.begin();
+            timeline.in(plan.troubleMillis() - 1, newDisks::end);
+        }
         timeline.runUntil(plan.troubleMillis());
         makePeace();
         timeline.runUntil(plan.troubleMillis() + PEACE_MILLIS);
+        var changesBefore = voterChanges;
         requireAgreement();
-        return new Result(cluster.ledger().answers(), cluster.ledger().snapshotsInstalled());
+        if (!hasOperator()) {
+            requireSettledVotes(changesBefore);
+        }
+        return new Result(cluster.ledger().answers(), cluster.ledger().snapshotsInstalled(), voterChanges);
     }
 
     private void makePeace() {
@@ -104,24 +131,40 @@ final class Simulation {
             cluster.up(member);
         });
         cluster.connectAll();
-        timeline.in(3_000, this::promoteAll);
+        if (hasOperator()) {
+            timeline.in(3_000, this::promoteAll);
+        }
         timeline.in(3_000, () -> cluster.members().forEach(cluster::up));
     }
 
     /** Promotes all members again and again, so that each one gets back a lost vote. */
     private void promoteAll() {
-        cluster.ids().forEach(id -> cluster.leader().post((replica, now) -> replica.promote(id, now, outcome -> {})));
+        cluster.names().forEach(id -> cluster.leader().post((replica, now) -> replica.promote(id, now, outcome -> {})));
         timeline.in(1_000, this::promoteAll);
     }
 
+    private void requireSettledVotes(long changesBefore) {
+        var membership = Objects.requireNonNull(cluster.leader().status()).membership();
+        var voting = cluster.members().stream()
+                .filter(member -> membership.counts(member.id(), member.incarnation()))
+                .count();
+        if (voting < membership.voters().size() || voterChanges > changesBefore) {
+            throw new Ledger.Violation("the votes do not settle: " + voting + " members vote in " + membership);
+        }
+    }
+
     private void requireAgreement() {
+        // Of two processes with one id, the leader serves only one.
         var applied = cluster.members().stream()
-                .mapToLong(SimulatedMember::appliedIndex)
+                .collect(Collectors.toMap(SimulatedMember::id, SimulatedMember::appliedIndex, Math::max))
+                .values()
+                .stream()
+                .mapToLong(Long::longValue)
                 .summaryStatistics();
         if (applied.getMin() == 0 || applied.getMin() + 50 < applied.getMax()) {
             throw new Ledger.Violation("the members do not come together again: "
                     + cluster.members().stream()
-                            .map(member -> member.id() + " " + member.status())
+                            .map(member -> member.name() + " " + member.status())
                             .toList());
         }
         var before = cluster.ledger().answers();
@@ -131,7 +174,7 @@ final class Simulation {
                     "the cluster does not serve again: " + (cluster.ledger().answers() - before)
                             + " answers in 2 s: "
                             + cluster.members().stream()
-                                    .map(member -> member.id() + " " + member.status())
+                                    .map(member -> member.name() + " " + member.status())
                                     .toList());
         }
     }

@@ -38,6 +38,19 @@ class SimulationTest {
     }
 
     @Test
+    void no_schedule_with_automatically_replaced_disks_breaks_a_promise() {
+        var schedules = Math.max(1, SCHEDULES / 4);
+
+        var changes = LongStream.range(FIRST_SEED, FIRST_SEED + schedules)
+                .parallel()
+                .map(seed -> run(seed, Simulation.Plan.sound().replacingAutomatically())
+                        .voterChanges())
+                .sum();
+
+        assertThat(changes).as("changes of the voters").isGreaterThanOrEqualTo(schedules / 2);
+    }
+
+    @Test
     void schedules_that_find_planted_bugs_break_no_promise_without_them() {
         var results = LongStream.concat(
                         KEPT.stream().mapToLong(Long::longValue),
@@ -51,8 +64,12 @@ class SimulationTest {
     }
 
     private static Simulation.Result run(long seed) {
+        return run(seed, Simulation.Plan.sound());
+    }
+
+    private static Simulation.Result run(long seed, Simulation.Plan plan) {
         try {
-            var result = Simulation.run(seed, Simulation.Plan.sound());
+            var result = Simulation.run(seed, plan);
             if (DONE.incrementAndGet() % REPORT_EVERY == 0) {
                 System.out.println("Simulation: " + DONE.get() + " schedules have kept every promise");
             }

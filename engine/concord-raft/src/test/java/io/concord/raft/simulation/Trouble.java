@@ -14,9 +14,12 @@ final class Trouble {
     private final Random random;
     private final Timeline timeline;
     private final Network network;
+    private final boolean withOperator;
     private boolean over;
 
-    Trouble(SimulatedCluster cluster, Random random) {
+    /** @param withOperator whether disks are replaced and members are changed by commands */
+    Trouble(SimulatedCluster cluster, Random random, boolean withOperator) {
+        this.withOperator = withOperator;
         this.cluster = cluster;
         this.random = random;
         this.timeline = cluster.timeline();
@@ -34,7 +37,7 @@ final class Trouble {
             return;
         }
         var victim = cluster.members().get(random.nextInt(cluster.members().size()));
-        switch (random.nextInt(21)) {
+        switch (random.nextInt(withOperator ? 21 : 16)) {
             case 0 -> network.weather(random.nextDouble() * 0.3, random.nextDouble() * 0.3, 1 + random.nextLong(60));
             case 1 -> network.weather(0, 0, 3);
             case 2, 3 -> down(victim, SimulatedMember::kill);
@@ -42,8 +45,8 @@ final class Trouble {
             case 6 -> cluster.members().forEach(member -> down(member, SimulatedMember::losePower));
             case 7 -> victim.pause(50 + random.nextLong(2_000));
             case 8 -> cluster.leader().pause(50 + random.nextLong(2_000));
-            case 9 -> partition(Set.of(cluster.leader().id()));
-            case 10 -> partition(Set.of(victim.id()));
+            case 9 -> partition(Set.of(cluster.leader().name()));
+            case 10 -> partition(Set.of(victim.name()));
             case 11 -> oneWay(victim);
             case 12 -> victim.disk().failAfter(random.nextInt(40));
             case 13 -> down(cluster.leader(), SimulatedMember::kill);
@@ -53,7 +56,8 @@ final class Trouble {
             case 18, 19 -> changeTwice();
             default -> moveLeadershipOrMembership();
         }
-        timeline.in(50 + random.nextLong(500), this::cause);
+        // A leader replaces a disk only after it has led for a while.
+        timeline.in(50 + random.nextLong(withOperator ? 500 : 2_500), this::cause);
     }
 
     /** Often disturbs a newly elected leader, because that is when it is most vulnerable. */
@@ -63,7 +67,7 @@ final class Trouble {
                 if (random.nextBoolean()) {
                     down(leader, random.nextBoolean() ? SimulatedMember::kill : SimulatedMember::losePower);
                 } else {
-                    partition(Set.of(leader.id()));
+                    partition(Set.of(leader.name()));
                 }
             });
         }
@@ -117,8 +121,8 @@ final class Trouble {
         }
     }
 
-    private void partition(Set<String> group) {
-        network.isolate(group, cluster.ids());
+    void partition(Set<String> group) {
+        network.isolate(group, cluster.names());
         cluster.connectAll();
         timeline.in(100 + random.nextLong(2_000), () -> {
             network.heal();
@@ -129,9 +133,9 @@ final class Trouble {
     /** Cuts all links to the victim, or all links from it, without the transport noticing. */
     private void oneWay(SimulatedMember victim) {
         var deaf = random.nextBoolean();
-        for (var other : cluster.ids()) {
-            if (!other.equals(victim.id())) {
-                network.cut(deaf ? other : victim.id(), deaf ? victim.id() : other);
+        for (var other : cluster.names()) {
+            if (!other.equals(victim.name())) {
+                network.cut(deaf ? other : victim.name(), deaf ? victim.name() : other);
             }
         }
         timeline.in(100 + random.nextLong(2_000), network::heal);
@@ -139,7 +143,7 @@ final class Trouble {
 
     private void moveLeadershipOrMembership() {
         var leader = cluster.leader();
-        var ids = cluster.ids();
+        var ids = cluster.names();
         var other = ids.get(random.nextInt(ids.size()));
         switch (random.nextInt(4)) {
             case 0 -> leader.post((replica, now) -> replica.handOver(now));
@@ -154,7 +158,7 @@ final class Trouble {
     /** Two operators change the membership at the same time. Only one of them may succeed. */
     private void changeTwice() {
         var leader = cluster.leader();
-        var ids = cluster.ids();
+        var ids = cluster.names();
         var first = ids.get(random.nextInt(ids.size()));
         var second = ids.get(random.nextInt(ids.size()));
         var add = random.nextBoolean();
