@@ -7333,6 +7333,11 @@ components:
         role: { $ref: '#/components/schemas/Role' }
         voter:
           type: boolean
+        awaitsVote:
+          description: |-
+            True while a member with a new disk does not have its vote back, and for a moment after any voter returns. Stop no
+            other member meanwhile. Left out otherwise, also for a learner that is new or was removed.
+          type: boolean
         reachable:
           type: boolean
         term: { $ref: '#/components/schemas/Count' }

@@ -61,6 +61,7 @@ class MembershipIT {
                 layout,
                 Clusters.OPTIONS
                         .withEnvironment("CONCORD_CLUSTER_MEMBERS", founders)
+                        .withEnvironment("CONCORD_CLUSTER_AUTO_REPLACE", "false")
                         .withNodeEnvironment(NEWCOMER, "CONCORD_CLUSTER_MEMBERS", layout.members())
                         .withNodeEnvironment(NEWCOMER, "CONCORD_CLUSTER_BOOTSTRAP", "false"));
     }
@@ -158,10 +159,20 @@ class MembershipIT {
 
         Clusters.delete(cluster.files(lost).data());
         cluster.start(lost);
+        requireWarnings(lost);
         var replaced = shell.concord("member", "replace", lost, "--wait", "2m");
         assertThat(replaced.exitCode()).as(replaced.err()).isZero();
         awaitVoters(FOUNDERS);
+        // The fourth node is ready, too, because the cluster does not count on its vote.
+        cluster.awaitReady(TIMEOUT);
         assertThat(shell.concord("status").exitCode()).isZero();
+    }
+
+    private void requireWarnings(String lost) {
+        await().atMost(Clusters.START_TIMEOUT)
+                .untilAsserted(() -> assertThat(cluster.health(lost).toString()).contains("waits for its vote"));
+        assertThat(shell.concord("status").exitCode()).isEqualTo(3);
+        assertThat(shell.concord("doctor").out()).containsPattern("(?i)problem +vote +" + lost);
     }
 
     /**

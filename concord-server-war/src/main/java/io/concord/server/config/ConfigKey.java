@@ -12,6 +12,7 @@ public enum ConfigKey {
     NODE_ID("concord.node.id", null),
     CLUSTER_NAME("concord.cluster.name", "concord"),
     CLUSTER_MEMBERS("concord.cluster.members", null),
+    CLUSTER_AUTO_REPLACE("concord.cluster.auto-replace", "true"),
     CLUSTER_BOOTSTRAP("concord.cluster.bootstrap", "false"),
     CLUSTER_BOOTSTRAP_FILE("concord.cluster.bootstrap-file", null),
     CLUSTER_HOST("concord.cluster.host", null),

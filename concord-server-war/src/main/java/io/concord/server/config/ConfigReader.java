@@ -191,7 +191,8 @@ public final class ConfigReader {
                 Duration.ofMillis(values.number(ConfigKey.RAFT_ELECTION_TIMEOUT_MILLIS, 200, 60_000)),
                 Duration.ofMillis(values.number(ConfigKey.RAFT_FAILURE_TIMEOUT_MILLIS, 500, 60_000)),
                 values.number(ConfigKey.RAFT_SNAPSHOT_LOG_BYTES, 1 << 20, Integer.MAX_VALUE),
-                values.choice(ConfigKey.RAFT_READ_BARRIER, List.of(ReadBarrier.values()), ReadBarrier::text));
+                values.choice(ConfigKey.RAFT_READ_BARRIER, List.of(ReadBarrier.values()), ReadBarrier::text),
+                values.bool(ConfigKey.CLUSTER_AUTO_REPLACE));
     }
 
     private Optional<ClusterTls> tls(String nodeId, List<Member> members, Discovery discovery) {

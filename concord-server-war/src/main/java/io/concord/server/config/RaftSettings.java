@@ -13,6 +13,7 @@ import java.time.Duration;
  * @param failureTimeout a member that is silent for this long is considered dead
  * @param snapshotLogBytes size of the log at which a snapshot replaces it
  * @param readBarrier how a read makes sure that it is not stale
+ * @param autoReplace whether this node, as the leader, gives a member with a new disk its vote back without a command
  */
 public record RaftSettings(
         Path stack,
@@ -20,4 +21,5 @@ public record RaftSettings(
         Duration electionTimeout,
         Duration failureTimeout,
         long snapshotLogBytes,
-        ReadBarrier readBarrier) {}
+        ReadBarrier readBarrier,
+        boolean autoReplace) {}

@@ -13,7 +13,8 @@ import java.util.function.Supplier;
 
 /**
  * The three health probes. <em>Live</em> fails only if a restart helps. It ignores a lost quorum, because restarting the
- * remaining members would make things worse. <em>Ready</em> shows whether this node should receive requests.
+ * remaining members would make things worse. <em>Ready</em> shows whether this node should receive requests. Rollouts stop the
+ * next member as soon as this one is ready, so a member with a new disk is ready only with its vote.
  */
 @Dependent
 public class Probes {
@@ -80,7 +81,7 @@ public class Probes {
             return status.local().role().equals("learner")
                     ? "this node has an empty data directory and waits to hear from a leader"
                     : "waiting for all members to create the cluster: " + status.reachableVoters() + " of "
-                            + status.members().size() + " reachable";
+                            + status.members().size() + " reachable" + status.absentees();
         }
         if (status.leader().isEmpty()) {
             return status.reachableVoters() < status.majority()
@@ -98,6 +99,10 @@ public class Probes {
         }
         if (lag.isEmpty()) {
             return "waiting to hear from the leader how far behind this node is";
+        }
+        if (status.awaitsVote()) {
+            return "this member has a new data directory and waits for its vote; stop no other member. If this lasts, run"
+                    + " 'concord member replace " + status.node() + "'";
         }
         if (warmUp.delaysReadiness()) {
             return "loading the code for requests";

@@ -3,6 +3,7 @@ package io.concord.server.raft;
 import io.concord.core.format.Format;
 import io.concord.raft.consensus.Envelope;
 import io.concord.raft.consensus.EnvelopeCodec;
+import io.concord.raft.consensus.Message.Vote;
 import io.concord.raft.replica.ReplicaStatus;
 import io.concord.server.raft.member.MemberSetup;
 import io.concord.server.raft.member.RaftMember;
@@ -11,6 +12,7 @@ import io.concord.server.raft.peers.PeerChannel;
 import java.lang.System.Logger.Level;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.jgroups.Address;
@@ -29,7 +31,11 @@ import org.jspecify.annotations.Nullable;
 final class MemberLink {
     private static final System.Logger LOG = System.getLogger(ConcordRaft.class.getName());
 
+    /** A process that has asked for a vote. */
+    private record Candidate(UUID incarnation, Address address) {}
+
     private final Map<String, Address> addresses = new ConcurrentHashMap<>();
+    private final Map<String, Candidate> candidates = new ConcurrentHashMap<>();
     private final RAFT protocol;
     private final Dialect dialect;
     private final PeerChannel peers;
@@ -67,6 +73,7 @@ final class MemberLink {
 
     void disconnected() {
         addresses.clear();
+        candidates.clear();
     }
 
     void receive(Message message) {
@@ -85,6 +92,9 @@ final class MemberLink {
                         envelope.from());
             } else if (envelope.to().equals(protocol.raftId())) {
                 addresses.put(envelope.from(), message.src());
+                if (envelope.message() instanceof Vote) {
+                    candidates.put(envelope.from(), new Candidate(envelope.incarnation(), message.src()));
+                }
                 member.receive(envelope, Dialect.announcedBy(message.src()));
             }
         } catch (RuntimeException e) {
@@ -97,7 +107,7 @@ final class MemberLink {
      * gain 5 %, but one stuck member could stop it.
      */
     private void send(Envelope envelope) {
-        var destination = addresses.get(envelope.to());
+        var destination = destinationOf(envelope);
         if (destination != null) {
             var version = dialect.versions().at(dialect.levelFor(destination), Format.RAFT_MESSAGE);
             protocol.getDownProtocol()
@@ -105,6 +115,15 @@ final class MemberLink {
                             .putHeader(protocol.getId(), ConsensusHeader.INSTANCE)
                             .setFlag(Message.Flag.NO_RELIABILITY, Message.Flag.NO_FC));
         }
+    }
+
+    /** A vote goes only to the process that asked for it. Another process with the same id may lack committed entries. */
+    private @Nullable Address destinationOf(Envelope envelope) {
+        if (envelope.toIncarnation() == null) {
+            return addresses.get(envelope.to());
+        }
+        var candidate = candidates.get(envelope.to());
+        return candidate != null && envelope.mayReach(candidate.incarnation()) ? candidate.address() : null;
     }
 
     /**

@@ -2,6 +2,7 @@ package io.concord.server.service;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * The cluster as this node sees it. Figures about other members are from their latest reports.
@@ -42,6 +43,22 @@ public record ClusterStatus(
                 .filter(MemberStatus::voter)
                 .filter(MemberStatus::reachable)
                 .count();
+    }
+
+    /** Returns whether this node is a member with a new disk that does not have its vote back. */
+    public boolean awaitsVote() {
+        return members.stream().anyMatch(member -> member.id().equals(node) && member.awaitsVote());
+    }
+
+    /** Returns the end of a message that names the members whose votes are lacking; an empty string if there are none. */
+    public String absentees() {
+        return named("missing", member -> !member.reachable())
+                + named("without a vote", member -> member.reachable() && !member.voter());
+    }
+
+    private String named(String label, Predicate<MemberStatus> which) {
+        var ids = members.stream().filter(which).map(MemberStatus::id).toList();
+        return ids.isEmpty() ? "" : "; " + label + ": " + String.join(", ", ids);
     }
 
     /** Returns how many committed entries this node has yet to apply; empty if that is unknown. */

@@ -54,6 +54,7 @@ public record SelfReport(
         return new MemberFacts.Member(
                 member.id(),
                 member.voter(),
+                member.awaitsVote(),
                 member.reachable(),
                 member.lagEntries(),
                 member.report().filter(report -> member.reachable()).map(MemberReport::version));

@@ -17,6 +17,7 @@ public final class FakeCluster implements Cluster {
     private @Nullable String alarm;
     private Optional<Long> lag = Optional.of(0L);
     private boolean confirmed = true;
+    private boolean awaitsVote;
     private @Nullable Duration standstill;
     private @Nullable String obstacle;
 
@@ -44,6 +45,10 @@ public final class FakeCluster implements Cluster {
         confirmed = false;
     }
 
+    void replaceDisk() {
+        awaitsVote = true;
+    }
+
     void forgetLag() {
         lag = Optional.empty();
     }
@@ -63,7 +68,15 @@ public final class FakeCluster implements Cluster {
                 confirmed,
                 local,
                 MEMORY_BYTES_MAX,
-                List.of(new MemberStatus("n1", "localhost:7800", true, true, Optional.of(1), Optional.of(local), lag)));
+                List.of(new MemberStatus(
+                        "n1",
+                        "localhost:7800",
+                        !awaitsVote,
+                        awaitsVote,
+                        true,
+                        Optional.of(1),
+                        Optional.of(local),
+                        lag)));
     }
 
     @Override

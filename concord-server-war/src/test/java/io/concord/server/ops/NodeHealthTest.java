@@ -78,6 +78,15 @@ class NodeHealthTest {
         assertThat(ready().get("reason")).asString().contains("has been starting", "refuses writes");
     }
 
+    @Test
+    void a_member_that_waits_for_its_vote_is_live_but_not_ready() {
+        cluster.replaceDisk();
+
+        assertThat(health.live().call().getStatus()).isEqualTo(Status.UP);
+        assertThat(health.ready().call().getStatus()).isEqualTo(Status.DOWN);
+        assertThat(ready().get("reason")).asString().contains("stop no other member", "'concord member replace n1'");
+    }
+
     /** Such a node may still believe that it is the leader while the others have elected another one. */
     @Test
     void a_node_whose_disk_hangs_is_live_but_not_ready() {
@@ -174,7 +183,8 @@ class NodeHealthTest {
                         Duration.ofSeconds(1),
                         Duration.ofSeconds(2),
                         1,
-                        ReadBarrier.READ_INDEX),
+                        ReadBarrier.READ_INDEX,
+                        true),
                 LAG_ENTRIES_MAX,
                 IdentityLimits.NONE,
                 new AuditSettings(Path.of("audit.jsonl"), 1, Duration.ofDays(1), 1, true, Set.of()),

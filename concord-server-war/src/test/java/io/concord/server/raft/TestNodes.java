@@ -122,7 +122,23 @@ public final class TestNodes {
                         electionTimeout,
                         config.raft().failureTimeout(),
                         config.raft().snapshotLogBytes(),
-                        config.raft().readBarrier()));
+                        config.raft().readBarrier(),
+                        config.raft().autoReplace()));
+    }
+
+    public static NodeConfig replacingAutomatically(NodeConfig config) {
+        var raft = config.raft();
+        return changed(
+                config,
+                config.bootstrap(),
+                new RaftSettings(
+                        raft.stack(),
+                        raft.discovery(),
+                        raft.electionTimeout(),
+                        raft.failureTimeout(),
+                        raft.snapshotLogBytes(),
+                        raft.readBarrier(),
+                        true));
     }
 
     /** Returns the configuration with another host for all members. */
@@ -149,7 +165,8 @@ public final class TestNodes {
                         config.raft().electionTimeout(),
                         config.raft().failureTimeout(),
                         snapshotLogBytes,
-                        readBarrier));
+                        readBarrier,
+                        config.raft().autoReplace()));
     }
 
     /**
@@ -174,7 +191,8 @@ public final class TestNodes {
                         config.raft().electionTimeout(),
                         config.raft().failureTimeout(),
                         config.raft().snapshotLogBytes(),
-                        config.raft().readBarrier()));
+                        config.raft().readBarrier(),
+                        config.raft().autoReplace()));
     }
 
     private static NodeConfig changed(NodeConfig config, boolean bootstrap, RaftSettings raft) {
@@ -245,7 +263,9 @@ public final class TestNodes {
                         Duration.ofSeconds(1),
                         Duration.ofSeconds(2),
                         64 << 20,
-                        ReadBarrier.READ_INDEX),
+                        ReadBarrier.READ_INDEX,
+                        // The tests decide when a new disk gets its vote.
+                        false),
                 1000,
                 IdentityLimits.NONE,
                 new AuditSettings(Path.of("audit.jsonl"), 1, Duration.ofDays(1), 1, true, Set.of()),

@@ -70,7 +70,13 @@ final class FactsJson {
                 number(body, "memoryBytes"),
                 number(body, "memoryBytesMax"),
                 status.members().stream()
-                        .map(one -> new Member(one.id(), one.voter(), one.reachable(), one.lagEntries(), one.version()))
+                        .map(one -> new Member(
+                                one.id(),
+                                one.voter(),
+                                one.awaitsVote(),
+                                one.reachable(),
+                                one.lagEntries(),
+                                one.version()))
                         .toList());
     }
 

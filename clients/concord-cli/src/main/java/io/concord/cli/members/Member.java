@@ -10,6 +10,7 @@ import java.util.Optional;
  * A member as the status of the cluster lists it. Values that the cluster does not know are empty.
  *
  * @param voter false also for a voter that lost its disk
+ * @param awaitsVote whether it is known as a voter that lost its disk; older releases do not report that
  * @param reachable unreachable members are listed only if they are voters
  * @param lagEntries committed entries that the member has not applied
  * @param version of Concord
@@ -19,6 +20,7 @@ public record Member(
         String id,
         String role,
         boolean voter,
+        boolean awaitsVote,
         boolean reachable,
         Optional<Long> lagEntries,
         Optional<String> version,
@@ -35,6 +37,7 @@ public record Member(
                 member.getString("id"),
                 JsonValues.text(member.get("role")),
                 member.getBoolean("voter"),
+                member.getBoolean("awaitsVote", false),
                 reachable,
                 member.get("lagEntries") instanceof JsonNumber lag ? Optional.of(lag.longValue()) : Optional.empty(),
                 Optional.ofNullable(member.getString("version", null)),

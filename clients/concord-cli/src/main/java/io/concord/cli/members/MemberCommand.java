@@ -52,6 +52,10 @@ public final class MemberCommand extends CommandGroup {
         /** Gives the member its vote, or removes it. */
         int vote(RemoteCluster cluster, boolean voter) {
             new VoteChange(cluster, id, voter).carryOut();
+            return showVote(voter);
+        }
+
+        int showVote(boolean voter) {
             var words = voter
                     ? "is a voter"
                     : "has no vote any more. Stop it; otherwise it stays in the cluster as a learner";
@@ -103,13 +107,23 @@ public final class MemberCommand extends CommandGroup {
                 vote(cluster, true);
                 return "";
             } catch (CommandFailure e) {
+                if (!e.is(ErrorCode.CONFLICT)) {
+                    throw e;
+                }
+                if (member.filter(known -> known.voter() && !known.awaitsVote()).isPresent()
+                        && isDone(member.orElseThrow(), e)) {
+                    showVote(true);
+                    return "";
+                }
                 // A new leader does not know the member's log position yet, or another change is in progress: both
                 // pass.
-                if (e.is(ErrorCode.CONFLICT) && !member.orElseThrow().voter()) {
-                    return "cannot get its vote yet: " + e.getMessage();
-                }
-                throw e;
+                return "cannot get its vote yet: " + e.getMessage();
             }
+        }
+
+        /** Judges the leader's refusal for a member that the status shows as a voter. Throws it if it is final. */
+        boolean isDone(Member voter, CommandFailure refusal) {
+            throw refusal;
         }
 
         /** Returns why the member is not up to date; empty if it is. */
@@ -130,9 +144,20 @@ public final class MemberCommand extends CommandGroup {
             name = "replace",
             description = {
                 "Gives a member that lost its disk its vote back, as soon as it is up to date.",
-                "First start the member again with its old id and an empty data directory."
+                "First start the member again with its old id and an empty data directory. By default, the leader gives the "
+                        + "vote back by itself. The command also succeeds if the member has its vote already."
             })
-    static final class Replace extends Joining {}
+    static final class Replace extends Joining {
+        /** It must match {@code MembershipChanges}. An older leader refuses to promote itself with other words. */
+        private static final String VOTER_ALREADY = "is a voter already";
+
+        /** The status alone is no proof: an old disk takes itself for a voter until it has caught up. */
+        @Override
+        boolean isDone(Member voter, CommandFailure refusal) {
+            return voter.role().equals("leader")
+                    || String.valueOf(refusal.getMessage()).contains(VOTER_ALREADY);
+        }
+    }
 
     @Command(
             name = "promote",

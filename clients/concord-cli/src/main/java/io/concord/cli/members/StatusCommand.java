@@ -11,7 +11,7 @@ import picocli.CommandLine.Command;
         description = "Shows leader, revision, sizes and members, as one node sees them.",
         exitCodeList = {
             "0:the cluster has a leader, and all voters are reachable",
-            "3:the cluster has no leader, or a voter is unreachable"
+            "3:the cluster has no leader, a voter is unreachable, or a member with a new disk waits for its vote"
         })
 public final class StatusCommand extends RemoteCommand {
     @Override
@@ -36,9 +36,15 @@ public final class StatusCommand extends RemoteCommand {
             print("");
             print(members(status));
         }
+        var waiting = status.members().stream().filter(Member::awaitsVote).toList();
+        for (var member : waiting) {
+            terminal()
+                    .err()
+                    .println("member '" + member.id() + "' does not have its vote back yet; stop no other member");
+        }
         // Do not test whether they are voters, which is false for a voter that lost its disk.
         boolean isWhole = status.members().stream().allMatch(Member::reachable);
-        return status.isOk() && isWhole ? ExitCodes.OK : ExitCodes.CHECK_FAILED;
+        return status.isOk() && isWhole && waiting.isEmpty() ? ExitCodes.OK : ExitCodes.CHECK_FAILED;
     }
 
     static Table members(StatusView status) {

@@ -34,7 +34,7 @@ record UpgradeReport(Optional<String> leader, int formatLevel, List<Member> memb
             problems.add("the nodes do not follow the same leader");
         }
         members.stream()
-                .filter(member -> member.voter() || !member.reachable())
+                .filter(member -> member.voter() || member.awaitsVote() || !member.reachable())
                 .forEach(member -> problems(member, problems));
         long left = members.stream()
                         .filter(member -> member.voter() && member.reachable())
@@ -55,6 +55,8 @@ record UpgradeReport(Optional<String> leader, int formatLevel, List<Member> memb
             problems.add("the lag of '" + member.id() + "' is not known yet");
         } else if (member.lagEntries().get() > Member.LAG_ENTRIES_MAX) {
             problems.add("'" + member.id() + "' is " + member.lagEntries().get() + " entries behind");
+        } else if (member.awaitsVote()) {
+            problems.add("'" + member.id() + "' does not have its vote back yet");
         }
     }
 

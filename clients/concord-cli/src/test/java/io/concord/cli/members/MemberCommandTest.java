@@ -123,6 +123,19 @@ class MemberCommandTest {
     }
 
     @Test
+    void a_replacement_succeeds_if_the_member_has_its_vote_already() {
+        var node = nodes.node(
+                "n1",
+                List.of(status("n1", "n1", CAUGHT_UP.replace("false", "true"))),
+                List.of(CONFLICT, ScriptedNodes.VOTER_ALREADY));
+
+        assertThat(nodes.concord("member replace n4", node)).isZero();
+
+        assertThat(nodes.err.toString()).contains("cannot get its vote yet");
+        assertThat(nodes.out).hasToString("member 'n4' is a voter" + System.lineSeparator());
+    }
+
+    @Test
     void json_output_contains_only_the_id_and_the_vote() {
         var node = nodes.node("n1", List.of(status("n1", "n1"), status("n1", "n1", CAUGHT_UP)), List.of(DONE));
 
@@ -147,7 +160,7 @@ class MemberCommandTest {
         var refusing = nodes.node("n1", List.of(status("n1", "n1", voter)), List.of(CONFLICT));
 
         assertThat(nodes.concord("member add n4", forbidding)).isEqualTo(4);
-        assertThat(nodes.concord("member replace n4", refusing)).isEqualTo(4);
+        assertThat(nodes.concord("member add n4", refusing)).isEqualTo(4);
 
         assertThat(nodes.err.toString().lines())
                 .containsExactly("concord: not you (forbidden, 403)", "concord: not now (conflict, 409)");

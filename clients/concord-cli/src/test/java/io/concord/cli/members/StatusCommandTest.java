@@ -30,6 +30,14 @@ class StatusCommandTest {
         assertThat(status(member("n2", true, true), member("n3", false, false))).isEqualTo(3);
     }
 
+    @Test
+    void a_member_that_waits_for_its_vote_stops_the_maintenance() {
+        var replaced = member("n3", false, true).replace("}", ",\"awaitsVote\":true}");
+
+        assertThat(status(member("n2", true, true), replaced)).isEqualTo(3);
+        assertThat(nodes.err.toString()).contains("'n3' does not have its vote back yet; stop no other member");
+    }
+
     private int status(String second, String... others) {
         var members = new ArrayList<>(List.of(N1, second));
         members.addAll(List.of(others));

@@ -49,6 +49,9 @@ final class StatusJson {
                 .add("address", member.address())
                 .add("voter", member.voter())
                 .add("reachable", member.reachable());
+        if (member.awaitsVote()) {
+            object.add("awaitsVote", true);
+        }
         member.lagEntries().ifPresent(lag -> object.add("lagEntries", lag));
         member.formatLevel().ifPresent(level -> object.add("formatLevelMax", level));
         member.report()

@@ -328,7 +328,7 @@ public final class RaftMember implements Settable, DynamicMembership, AutoClosea
                     result.complete(null);
                 } else {
                     result.completeExceptionally(new IndeterminateException(
-                            "leadership was lost during the change; check the members before you retry"));
+                            "the leader or the member was lost during the change; check the members before you retry"));
                 }
             });
             if (proposed.refusal() != null) {

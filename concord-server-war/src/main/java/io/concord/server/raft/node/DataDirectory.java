@@ -80,7 +80,7 @@ final class DataDirectory {
                 + (config.bootstrap()
                         ? "founds cluster " + config.clusterName() + " with the other members"
                         : "joins cluster " + config.clusterName()
-                                + " as a learner, without a vote, until an operator promotes it");
+                                + " as a learner, without a vote, until it has caught up and is promoted");
     }
 
     /**

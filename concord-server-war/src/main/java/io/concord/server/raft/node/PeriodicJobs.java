@@ -1,6 +1,7 @@
 package io.concord.server.raft.node;
 
 import java.lang.System.Logger.Level;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
@@ -15,17 +16,24 @@ final class PeriodicJobs {
     }
 
     void every(long millis, String name, Runnable job) {
-        scheduler.scheduleWithFixedDelay(
-                () -> {
-                    try {
-                        job.run();
-                    } catch (RuntimeException | Error e) {
-                        LOG.log(Level.WARNING, "job '" + name + "' failed and will be tried again", e);
-                    }
-                },
-                millis,
-                millis,
-                TimeUnit.MILLISECONDS);
+        scheduler.scheduleWithFixedDelay(() -> run(name, job), millis, millis, TimeUnit.MILLISECONDS);
+    }
+
+    /** Runs a periodic job one more time, ahead of its turn. */
+    void now(String name, Runnable job) {
+        try {
+            scheduler.execute(() -> run(name, job));
+        } catch (RejectedExecutionException e) {
+            // The node is stopping.
+        }
+    }
+
+    private static void run(String name, Runnable job) {
+        try {
+            job.run();
+        } catch (RuntimeException | Error e) {
+            LOG.log(Level.WARNING, "job '" + name + "' failed and will be tried again", e);
+        }
     }
 
     void stop() {

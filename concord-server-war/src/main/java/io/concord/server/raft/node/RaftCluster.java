@@ -11,6 +11,7 @@ import io.concord.server.service.Cluster;
 import io.concord.server.service.ClusterStatus;
 import io.concord.server.service.MemberReport;
 import io.concord.server.service.MemberStatus;
+import io.concord.server.service.UnavailableException;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.Comparator;
@@ -70,14 +71,28 @@ final class RaftCluster implements Cluster, Quorum {
 
     @Override
     public int reachable() {
-        var reachable = reachableIds();
-        return (int) voters(replica.get()).stream().filter(reachable::contains).count();
+        var now = replica.get();
+        return (int) reachableIds().stream().filter(id -> hasVote(now, id)).count();
     }
 
-    /** Returns whether a majority can be reached. A known leader proves that, whatever the view says. */
+    /** Returns whether enough voters for an election can be reached. A known leader proves that, whatever the view says. */
     @Override
     public boolean isReachable() {
-        return replica.get().leader() != null || Quorum.super.isReachable();
+        var now = replica.get();
+        return now.leader() != null
+                || reachable() >= (isFounding(now) ? voters(now).size() : majority());
+    }
+
+    @Override
+    public UnavailableException unreachable() {
+        var reason = isFounding(replica.get())
+                ? "waiting for all members to create the cluster; nothing happened"
+                : Quorum.super.unreachable().getMessage();
+        return UnavailableException.noLeader(reason + status().absentees());
+    }
+
+    private static boolean isFounding(ReplicaStatus now) {
+        return now.membership().cluster() == null && now.voter();
     }
 
     @Override
@@ -188,10 +203,9 @@ final class RaftCluster implements Cluster, Quorum {
     }
 
     private List<MemberStatus> members(ReplicaStatus now, MemberReport local) {
-        var voters = voters(now);
         var reachable = reachableIds();
         var leaderCommit = leaderCommit(now);
-        var ids = new TreeSet<>(voters);
+        var ids = new TreeSet<>(voters(now));
         ids.addAll(reachable);
         return ids.stream()
                 .map(id -> {
@@ -199,12 +213,42 @@ final class RaftCluster implements Cluster, Quorum {
                     var lag = leaderCommit.flatMap(commit -> report.filter(known -> reachable.contains(id))
                             .filter(known -> id.equals(local.id()) || others.hasReportedSinceJoining(id))
                             .map(known -> Math.max(0, commit - known.appliedIndex())));
-                    var voter = id.equals(local.id()) ? now.voter() : voters.contains(id) && !isLearner(report);
                     return new MemberStatus(
-                            id, addressOf(id), voter, reachable.contains(id), formatLevelOf(id), report, lag);
+                            id,
+                            addressOf(id),
+                            hasVote(now, id),
+                            awaitsVote(now, id),
+                            reachable.contains(id),
+                            formatLevelOf(id),
+                            report,
+                            lag);
                 })
                 .sorted(Comparator.comparing(MemberStatus::id))
                 .toList();
+    }
+
+    private boolean hasVote(ReplicaStatus now, String id) {
+        if (id.equals(config.nodeId())) {
+            return now.voter();
+        }
+        return voters(now).contains(id) && !now.membership().isVacant(id) && !isLearner(others.lastReport(id));
+    }
+
+    private boolean awaitsVote(ReplicaStatus now, String id) {
+        var clusterExists = now.membership().cluster() != null || now.leader() != null;
+        return clusterExists && voters(now).contains(id) && (!hasVote(now, id) || mayBeEmpty(now, id));
+    }
+
+    /** An empty member that may found a cluster takes itself for a voter until it has the first entry. */
+    private boolean mayBeEmpty(ReplicaStatus now, String id) {
+        if (id.equals(config.nodeId())) {
+            return now.lastIndex() == 0;
+        }
+        var hasData = others.hasReportedSinceJoining(id)
+                && others.lastReport(id)
+                        .filter(report -> report.lastIndex() > 0)
+                        .isPresent();
+        return others.formatLevels().containsKey(id) && !hasData;
     }
 
     /** Returns whether a member reports that it is a learner. A voter that has lost its disk does so, too. */

@@ -328,7 +328,8 @@ public final class RaftNode implements AutoCloseable {
         var setup = new MemberSetup(
                 storage,
                 config.members().stream().map(Member::id).toList(),
-                Settings.of(config.raft().electionTimeout().toMillis()),
+                Settings.of(config.raft().electionTimeout().toMillis())
+                        .withAutoReplace(config.raft().autoReplace()),
                 DataDirectory.snapshotLogBytes(config),
                 formats.versions(),
                 threads.completions(),
@@ -426,6 +427,8 @@ public final class RaftNode implements AutoCloseable {
 
     private void leadershipChanged(ReplicaStatus status) {
         events.roleChanged(status);
+        // The other members show a new vote only after this report.
+        threads.periodicJobs().now("report", this::report);
         LOG.log(
                 news(),
                 "{0} is {1} in term {2}, leader is {3}",

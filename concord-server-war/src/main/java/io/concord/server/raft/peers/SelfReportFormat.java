@@ -87,7 +87,8 @@ final class SelfReportFormat {
     }
 
     private static Member member(ByteReader in) {
-        return new Member(in.string(), in.bool(), in.bool(), optional(in, in::i64), optional(in, in::string));
+        // Released members refuse a longer report, so the receiver judges by its own view which members await a vote.
+        return new Member(in.string(), in.bool(), false, in.bool(), optional(in, in::i64), optional(in, in::string));
     }
 
     private static void write(ByteWriter out, Condition condition) {

@@ -20,6 +20,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
@@ -59,8 +60,33 @@ class MemberLifeTest {
                         .isPresent());
         assertThat(NodeCluster.role(back)).isEqualTo("learner");
         await().atMost(NodeCluster.TIMEOUT).until(() -> !isVoter(cluster.leader(), victim));
+        assertThat(back.cluster().status().awaitsVote()).isTrue();
 
         promote(victim);
+
+        assertThat(back.cluster().status().awaitsVote()).isFalse();
+    }
+
+    /** The nodes are still configured to found a cluster. */
+    @Test
+    @Tag("long")
+    void all_founders_get_new_disks_in_turn_without_a_command() throws IOException {
+        try (var pool = new NodeCluster("new-disks-test", 3)) {
+            ALL.forEach(id -> pool.start(id, TestNodes::replacingAutomatically));
+            for (var id : ALL) {
+                NodeCluster.put(pool.leader(), id, "v");
+                pool.stop(id);
+                pool.wipe(id);
+
+                var back = pool.start(id, TestNodes::replacingAutomatically).cluster();
+                await().atMost(NodeCluster.TIMEOUT).until(back::status, now -> now.confirmed() && !now.awaitsVote());
+            }
+
+            var view = NodeCluster.view(pool.leader());
+            for (var id : ALL) {
+                assertThat(view.get(Namespace.DEFAULT, new Key(id))).isPresent();
+            }
+        }
     }
 
     @Test
@@ -124,6 +150,7 @@ class MemberLifeTest {
                 .until(() -> NodeCluster.role(cluster.node(victim)).equals("learner"));
         NodeCluster.put(leader, "after", "v");
         assertThat(leader.cluster().status().majority()).isEqualTo(2);
+        assertThat(cluster.node(victim).cluster().status().awaitsVote()).isFalse();
         promote(victim);
     }
 

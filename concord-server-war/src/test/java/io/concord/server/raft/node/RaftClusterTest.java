@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 /** The cluster as one member sees it. */
@@ -154,6 +155,53 @@ class RaftClusterTest {
 
         leading = following(12);
         assertThat(cluster.status().lag()).contains(3L);
+    }
+
+    @Test
+    void a_returning_voter_awaits_its_vote_until_it_reports_data_and_a_vote() {
+        assertThat(other().awaitsVote()).as("while it is down").isFalse();
+        cluster.connected(Map.of("n2", 1));
+        assertThat(other().awaitsVote()).as("before its report").isTrue();
+        cluster.received(report("follower", 0));
+        assertThat(other().awaitsVote()).as("as an empty founder").isTrue();
+        cluster.received(report("learner", 9));
+        assertThat(other().awaitsVote()).as("as a learner").isTrue();
+
+        cluster.received(report("follower", 9));
+
+        assertThat(other().awaitsVote()).isFalse();
+    }
+
+    @Test
+    void before_the_founding_a_majority_is_not_enough_and_the_refusal_names_the_missing_members() {
+        leading = leaderless(Membership.founding(List.of("n1", "n2", "n3")));
+        cluster.connected(Map.of("n2", 1));
+
+        assertThat(cluster.isReachable()).isFalse();
+        assertThat(cluster.unreachable())
+                .hasMessageContaining("to create the cluster")
+                .hasMessageEndingWith("missing: n3");
+
+        cluster.connected(Map.of("n2", 1, "n3", 1));
+        assertThat(cluster.isReachable()).isTrue();
+    }
+
+    @Test
+    void a_member_that_lost_its_disk_does_not_count_for_a_majority() {
+        leading = leaderless(new Membership(
+                new UUID(1, 1), Membership.founding(List.of("n1", "n2", "n3")).voters(), 1));
+        cluster.connected(Map.of("n2", 1));
+        assertThat(cluster.isReachable()).isTrue();
+
+        cluster.received(report("learner", 0));
+
+        assertThat(cluster.isReachable()).isFalse();
+        assertThat(cluster.unreachable()).hasMessageEndingWith("missing: n3; without a vote: n2");
+    }
+
+    private static ReplicaStatus leaderless(Membership membership) {
+        return new ReplicaStatus(
+                ReplicaStatus.Role.CANDIDATE, null, 0, true, 0, -1, 0, 0, false, 0, membership, 1, false, null);
     }
 
     private ReplicaStatus following(long leaderCommit) {

@@ -47,7 +47,7 @@ class RaftNodeTest {
 
             assertThat(first.cluster().status().leader()).isEmpty();
             assertThatThrownBy(() -> NodeCluster.put(first, "k", "v"))
-                    .hasMessageContaining("only 1 of the voting members");
+                    .hasMessageContaining("to create the cluster; nothing happened; missing: n2, n3");
 
             founders.start("n2");
             founders.start("n3");

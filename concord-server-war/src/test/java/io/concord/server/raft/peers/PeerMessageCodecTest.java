@@ -69,8 +69,8 @@ class PeerMessageCodecTest {
     private static SelfReport selfReport(ExpiringToken... tokens) {
         var now = Instant.parse("2026-01-01T00:00:00Z");
         var members = List.of(
-                new MemberFacts.Member("n1", true, false, Optional.empty(), Optional.empty()),
-                new MemberFacts.Member("n2", false, true, Optional.of(5L), Optional.of("0.2.0")));
+                new MemberFacts.Member("n1", true, false, false, Optional.empty(), Optional.empty()),
+                new MemberFacts.Member("n2", false, false, true, Optional.of(5L), Optional.of("0.2.0")));
         return new SelfReport(
                 now,
                 new MemberFacts.ClusterView(

@@ -115,7 +115,7 @@ class PeerPingsTest {
             var pings = new PeerPings(
                     TestNodes.config("n1", TestNodes.ports(3), "peer-pings-stopped-test"),
                     () -> List.of(new MemberStatus(
-                            "n2", "", true, true, Optional.empty(), Optional.empty(), Optional.empty())),
+                            "n2", "", true, false, true, Optional.empty(), Optional.empty(), Optional.empty())),
                     new PeerChannel(channel, new Dialect(FormatVersions.CURRENT, () -> 1), id -> UUID.randomUUID()),
                     threads,
                     threads,

@@ -137,6 +137,13 @@ class LevelGateTest {
 
     private static MemberStatus member(String id, Optional<Integer> formatLevel) {
         return new MemberStatus(
-                id, "localhost:7800", true, formatLevel.isPresent(), formatLevel, Optional.empty(), Optional.empty());
+                id,
+                "localhost:7800",
+                true,
+                false,
+                formatLevel.isPresent(),
+                formatLevel,
+                Optional.empty(),
+                Optional.empty());
     }
 }

@@ -78,7 +78,7 @@ final class ClusterChecks {
                                         ? "one more failure stops writes, so do no maintenance now; "
                                         : "")
                                 + "start the missing member. If it lost its disk, start it with an empty data"
-                                + " directory and run 'concord member replace' to give it its vote back");
+                                + " directory, and wait until it has its vote back");
     }
 
     /** Checks the vote of each reachable member, by its own report or, if it did not answer, by that of another member. */
@@ -88,7 +88,29 @@ final class ClusterChecks {
         members.forEach(member -> member.clusterView().members().stream()
                 .filter(one -> one.id().equals(member.id()))
                 .forEach(own -> seen.put(own.id(), own)));
-        return seen.values().stream().filter(Member::reachable).map(ClusterChecks::vote);
+        return seen.values().stream()
+                .filter(Member::reachable)
+                .map(one -> awaitsVote(one, members) ? awaitedVote(one) : vote(one));
+    }
+
+    /** A member of an older release reports only that it has no vote. The other members know why. */
+    private static boolean awaitsVote(Member member, List<MemberFacts> members) {
+        return member.voter()
+                ? member.awaitsVote()
+                : members.stream()
+                        .flatMap(other -> other.clusterView().members().stream())
+                        .filter(Member::awaitsVote)
+                        .anyMatch(one -> one.id().equals(member.id()));
+    }
+
+    private static Finding awaitedVote(Member member) {
+        return Finding.problem(
+                Check.VOTE,
+                Subject.of(member.id()),
+                Measure.words("does not have its vote back yet"),
+                "stop no other member now. A member with a new disk gets its vote when it has caught up. If the leader runs"
+                        + " an older release or has concord.cluster.auto-replace=false, run 'concord member replace "
+                        + member.id() + "'");
     }
 
     private static Finding vote(Member member) {

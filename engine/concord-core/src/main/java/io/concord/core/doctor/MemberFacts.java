@@ -68,7 +68,7 @@ public record MemberFacts(
          */
         long voters() {
             return members.stream()
-                    .filter(member -> member.voter() || !member.reachable())
+                    .filter(member -> member.voter() || member.awaitsVote() || !member.reachable())
                     .count();
         }
     }
@@ -77,10 +77,16 @@ public record MemberFacts(
      * A member in a {@link ClusterView}. Unknown values are empty.
      *
      * @param voter false also for a voter that lost its disk
+     * @param awaitsVote whether it is known as a voter that lost its disk
      * @param lagEntries committed entries that the member has not applied
      */
     public record Member(
-            String id, boolean voter, boolean reachable, Optional<Long> lagEntries, Optional<String> version) {}
+            String id,
+            boolean voter,
+            boolean awaitsVote,
+            boolean reachable,
+            Optional<Long> lagEntries,
+            Optional<String> version) {}
 
     /**
      * The state of its machine and process.

@@ -169,14 +169,14 @@ class ExaminationTest {
     @ParameterizedTest
     @CsvSource({"1000,OK", "1001,WARNING", "10000,WARNING", "10001,PROBLEM"})
     void a_member_is_judged_by_its_own_lag(long entries, Verdict verdict) {
-        var behind = new Member("n3", true, true, Optional.of(entries), Optional.empty());
+        var behind = new Member("n3", true, false, true, Optional.of(entries), Optional.empty());
 
         assertThird(member -> member.members.put("n3", behind), Check.LAG, verdict);
     }
 
     @Test
     void an_unknown_lag_is_no_finding() {
-        var unknown = new Member("n3", true, true, Optional.empty(), Optional.empty());
+        var unknown = new Member("n3", true, false, true, Optional.empty(), Optional.empty());
 
         assertThat(findings(third(member -> member.members.put("n3", unknown)), Check.LAG))
                 .extracting(Finding::subject)
@@ -196,7 +196,7 @@ class ExaminationTest {
     @Test
     void a_stopped_voter_that_lost_its_disk_still_counts() {
         var examination = third(member -> {
-            member.members.put("n2", new Member("n2", false, false, Optional.empty(), Optional.empty()));
+            member.members.put("n2", new Member("n2", false, false, false, Optional.empty(), Optional.empty()));
             member.reachableVoters = 2;
         });
 
@@ -307,7 +307,7 @@ class ExaminationTest {
 
     @Test
     void a_member_without_a_vote_gets_advice_how_to_become_a_voter() {
-        var learner = new Member("n3", false, true, Optional.of(0L), Optional.empty());
+        var learner = new Member("n3", false, false, true, Optional.of(0L), Optional.empty());
 
         var finding = finding(third(member -> member.members.put("n3", learner)), Check.VOTE, N3);
 
@@ -316,6 +316,22 @@ class ExaminationTest {
                 .contains(
                         "to make it a voter, run 'concord member add n3'",
                         "Otherwise stop it; if it is a voter that lost its disk, first run 'concord member remove n3'");
+    }
+
+    /** An empty founder takes itself for a voter. */
+    @ParameterizedTest
+    @CsvSource({"false", "true"})
+    void a_member_that_waits_for_its_vote_is_a_problem(boolean voter) {
+        var replaced = new Member("n3", voter, true, true, Optional.of(0L), Optional.empty());
+
+        var examination = third(member -> {
+            member.members.put("n3", replaced);
+            member.reachableVoters = 2;
+        });
+
+        assertThat(finding(examination, Check.VOTE, N3).verdict()).isEqualTo(Verdict.PROBLEM);
+        assertThat(finding(examination, Check.VOTE, N3).advice()).contains("stop no other member", "member replace n3");
+        assertThat(finding(examination, Check.QUORUM, N3).measured().text()).startsWith("2 of 3 voters");
     }
 
     @Test

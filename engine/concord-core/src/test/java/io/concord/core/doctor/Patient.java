@@ -47,7 +47,7 @@ final class Patient {
 
     private Patient(String id) {
         this.id = id;
-        IDS.forEach(one -> members.put(one, new Member(one, true, true, Optional.of(0L), Optional.of("1.0"))));
+        IDS.forEach(one -> members.put(one, new Member(one, true, false, true, Optional.of(0L), Optional.of("1.0"))));
         IDS.stream().filter(one -> !one.equals(id)).forEach(one -> reaches(one, 0.8, 0));
     }
 
