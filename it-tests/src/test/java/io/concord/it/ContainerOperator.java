@@ -22,7 +22,7 @@ final class ContainerOperator implements AutoCloseable {
             shell = new OperatorShell(directory, none).on(podman.machine()).replace("podman compose", "docker-compose");
         }
         // A busy machine can take longer than the default of ten seconds.
-        for (var command : List.of("token create", "member replace", "status", "put", "get")) {
+        for (var command : List.of("token create", "status", "put", "get")) {
             shell.replace("concord " + command, "concord " + command + " --timeout 60s");
         }
     }
