@@ -8,11 +8,13 @@ import java.net.UnknownHostException;
 /** Checks that a cluster port without TLS listens on loopback only: every client that reaches such a port can do everything. */
 final class ClusterPortRule {
     private final Member self;
+    private final ConfigKey setting;
     private final HostPort address;
     private final ConfigValues values;
 
-    private ClusterPortRule(Member self, HostPort address, ConfigValues values) {
+    private ClusterPortRule(Member self, ConfigKey setting, HostPort address, ConfigValues values) {
         this.self = self;
+        this.setting = setting;
         this.address = address;
         this.values = values;
     }
@@ -23,15 +25,18 @@ final class ClusterPortRule {
      */
     static void check(Member self, boolean encrypted, Discovery discovery, ConfigValues values) {
         self.address()
-                .map(address -> new ClusterPortRule(self, address, values))
+                .map(address -> new ClusterPortRule(self, OwnAddress.hostSetting(values), address, values))
                 .ifPresent(rule -> rule.check(encrypted, discovery instanceof Discovery.Multicast));
+        self.advertised()
+                .map(address -> new ClusterPortRule(self, ConfigKey.CLUSTER_ADVERTISED_ADDRESS, address, values))
+                .ifPresent(rule -> rule.check(encrypted, false));
     }
 
     private void check(boolean encrypted, boolean multicast) {
         try {
             if (!encrypted && !Loopback.is(address.host())) {
                 values.problems()
-                        .add(OwnAddress.hostSetting(values).key() + " puts this node at " + address
+                        .add(setting.key() + " puts this node at " + address
                                 + ", where other machines can reach it, but TLS between the members is not configured; set "
                                 + ClusterTlsReader.keys() + ", or use a loopback address");
             }
@@ -43,10 +48,9 @@ final class ClusterPortRule {
                                 + "; use dns or static, or give this node the address 127.0.0.1");
             }
         } catch (UnknownHostException e) {
-            var hostSetting = OwnAddress.hostSetting(values);
             values.temporaryProblem(
-                    hostSetting,
-                    hostSetting == ConfigKey.CLUSTER_HOST ? address.host() : self.id() + "=" + address,
+                    setting,
+                    setting == ConfigKey.CLUSTER_MEMBERS ? self.id() + "=" + address : values.value(setting),
                     "it must be a host name that this machine can resolve");
         }
     }

@@ -17,6 +17,7 @@ public enum ConfigKey {
     CLUSTER_BOOTSTRAP_FILE("concord.cluster.bootstrap-file", null),
     CLUSTER_HOST("concord.cluster.host", null),
     CLUSTER_PORT("concord.cluster.port", "7800"),
+    CLUSTER_ADVERTISED_ADDRESS("concord.cluster.advertised-address", null),
     CLUSTER_DISCOVERY("concord.cluster.discovery", "static"),
     CLUSTER_DNS_QUERY("concord.cluster.dns.query", null),
     CLUSTER_DNS_RECORD_TYPE("concord.cluster.dns.record-type", "A"),

@@ -23,6 +23,11 @@ public record HostPort(String host, int port) {
                 address instanceof Inet6Address ? "[" + ZEROS.matcher(text).replaceFirst("::") + "]" : text, port);
     }
 
+    /** Returns whether the host stands for all addresses of the machine: {@code 0.0.0.0} or {@code [::]}. */
+    public boolean isWildcard() {
+        return bareHost().matches("[0.:]+");
+    }
+
     /** Returns the host without the brackets of IPv6. */
     public String bareHost() {
         return host.startsWith("[") ? host.substring(1, host.length() - 1) : host;

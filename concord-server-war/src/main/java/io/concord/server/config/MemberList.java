@@ -54,8 +54,7 @@ final class MemberList {
             values.problem(
                     ConfigKey.NODE_ID, nodeId, "it must be one of the ids in " + ConfigKey.CLUSTER_MEMBERS.key());
         }
-        members.replaceAll(member ->
-                member.id().equals(nodeId) ? new Member(nodeId, OwnAddress.read(values, member.address())) : member);
+        members.replaceAll(member -> member.id().equals(nodeId) ? OwnAddress.read(values, member) : member);
         return members;
     }
 

@@ -61,10 +61,14 @@ public record NodeConfig(
 
     /** Returns the address at which this node listens for the other members. */
     public HostPort address() {
+        return self().address().orElseThrow();
+    }
+
+    /** Returns this node's entry in {@link #members}. */
+    public Member self() {
         return members.stream()
                 .filter(member -> member.id().equals(nodeId))
                 .findFirst()
-                .flatMap(Member::address)
                 .orElseThrow();
     }
 }

@@ -1,23 +1,36 @@
 package io.concord.server.config;
 
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The address at which this node listens for the other members: {@code concord.cluster.host} and {@code concord.cluster.port} or,
  * where these are not set, its entry in the list of members. That entry may be outdated, because a node is known by its id.
+ * With {@code concord.cluster.advertised-address}, the listed host is not this machine, so the default is all addresses.
  */
 final class OwnAddress {
     private static final Pattern BARE_IPV6 = Pattern.compile("[0-9A-Fa-f]*:[0-9A-Fa-f:.]+");
     private static final Pattern HOST = Pattern.compile("\\[[0-9A-Fa-f:.]+]|[A-Za-z0-9._-]+");
+    private static final Pattern HOST_AND_PORT = Pattern.compile("(" + HOST + "):([1-9]\\d{0,4})");
+    private static final String WILDCARD = "0.0.0.0";
 
     private OwnAddress() {}
 
+    /** Returns this node's entry in the list of members, with the addresses of its settings. */
+    static Member read(ConfigValues values, Member listed) {
+        return new Member(listed.id(), listening(values, listed.address()), advertised(values));
+    }
+
     /** Returns the address; reports a problem and returns empty if no setting gives a valid host. */
-    static Optional<HostPort> read(ConfigValues values, Optional<HostPort> listed) {
+    private static Optional<HostPort> listening(ConfigValues values, Optional<HostPort> listed) {
         var port = values.isSet(ConfigKey.CLUSTER_PORT) || listed.isEmpty()
                 ? (int) values.number(ConfigKey.CLUSTER_PORT, 1, HostPort.PORT_MAX)
                 : listed.get().port();
+        if (hostSetting(values) == ConfigKey.CLUSTER_ADVERTISED_ADDRESS) {
+            return Optional.of(new HostPort(WILDCARD, port));
+        }
         if (!values.isSet(ConfigKey.CLUSTER_HOST) && listed.isPresent()) {
             return Optional.of(new HostPort(listed.get().host(), port));
         }
@@ -26,9 +39,30 @@ final class OwnAddress {
         return isHost(host) ? Optional.of(new HostPort(host, port)) : Optional.empty();
     }
 
+    private static Optional<HostPort> advertised(ConfigValues values) {
+        var key = ConfigKey.CLUSTER_ADVERTISED_ADDRESS;
+        if (!values.isSet(key)) {
+            return Optional.empty();
+        }
+        var address = Optional.of(HOST_AND_PORT.matcher(values.value(key)))
+                .filter(Matcher::matches)
+                .map(parts -> new HostPort(parts.group(1), Integer.parseInt(parts.group(2))))
+                .filter(given -> given.port() <= HostPort.PORT_MAX && !given.isWildcard());
+        if (address.isEmpty()) {
+            values.problem(
+                    key,
+                    values.value(key),
+                    "it must be the host and port to which the other members connect, such as 10.0.0.1:7800 or [fd00::1]:7800");
+        }
+        return address;
+    }
+
     /** Returns the setting that determines the host. */
     static ConfigKey hostSetting(ConfigValues values) {
-        return values.isSet(ConfigKey.CLUSTER_HOST) ? ConfigKey.CLUSTER_HOST : ConfigKey.CLUSTER_MEMBERS;
+        return Stream.of(ConfigKey.CLUSTER_HOST, ConfigKey.CLUSTER_ADVERTISED_ADDRESS)
+                .filter(values::isSet)
+                .findFirst()
+                .orElse(ConfigKey.CLUSTER_MEMBERS);
     }
 
     private static boolean isHost(String text) {

@@ -90,6 +90,36 @@ class DiscoveryTest {
     }
 
     @Test
+    void an_advertised_address_leaves_the_configured_host_and_port_as_they_are() {
+        dns("members.example");
+        environment.put("CONCORD_CLUSTER_ADVERTISED_ADDRESS", "[::1]:17800");
+
+        assertThat(read().address()).isEqualTo(new HostPort("127.0.0.1", 7800));
+        assertThat(read().self().peerAddress()).contains(new HostPort("[::1]", 17800));
+    }
+
+    @Test
+    void an_advertised_node_listens_everywhere_by_default_and_both_addresses_need_certificates() {
+        properties.put("concord.cluster.members", "n2=192.0.2.2:7802");
+        properties.put("concord.cluster.advertised-address", "192.0.2.2:7802");
+        properties.remove("concord.cluster.host");
+
+        assertThat(problems())
+                .satisfiesExactly(
+                        first -> assertThat(first).contains("advertised-address puts this node at 0.0.0.0:7802", "TLS"),
+                        second -> assertThat(second).contains("puts this node at 192.0.2.2:7802", "TLS"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"host1", ":7800", "a:0", "a:65536", "0.0.0.0:7800", "[::]:7800", "::1:7800", "https://a:1"})
+    void an_advertised_address_needs_one_host_and_a_port(String address) {
+        dns("members.example");
+        properties.put("concord.cluster.advertised-address", address);
+
+        assertThat(problems()).singleElement().asString().contains("'" + address + "'; it must be the host and port");
+    }
+
+    @Test
     void an_unknown_method_is_refused() {
         properties.put("concord.cluster.discovery", "kube");
 

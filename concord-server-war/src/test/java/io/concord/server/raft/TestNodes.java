@@ -141,6 +141,14 @@ public final class TestNodes {
                         true));
     }
 
+    /** Returns the configuration with another entry for the node itself. */
+    public static NodeConfig withSelf(NodeConfig config, Member self) {
+        var members = config.members().stream()
+                .map(member -> member.id().equals(self.id()) ? self : member)
+                .toList();
+        return changed(config, members, config.bootstrap(), config.raft());
+    }
+
     /** Returns the configuration with another host for all members. */
     public static NodeConfig on(String host, NodeConfig config) {
         var members = config.members().stream()

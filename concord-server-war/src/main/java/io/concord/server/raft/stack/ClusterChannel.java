@@ -91,9 +91,7 @@ public final class ClusterChannel {
             var channel = ProtocolLog.channel(stack).name(config.nodeId());
             try {
                 // First, because the other check would blame the configuration for an address that JGroups has chosen.
-                if (file.listensAsConfigured()) {
-                    requireAddress(channel.getProtocolStack().getTransport().getBindAddress(), config.address());
-                }
+                setAddresses(channel.getProtocolStack().getTransport(), file, config);
                 secure(channel.getProtocolStack(), config);
                 UniqueIds.install(channel.getProtocolStack());
                 return channel;
@@ -102,6 +100,27 @@ public final class ClusterChannel {
                 throw e;
             }
         }
+    }
+
+    /** Sets the advertised address here and not in the stack file, so that an operator's own stack gets it as well. */
+    private static void setAddresses(TP transport, StackFile file, NodeConfig config) throws IOException {
+        if (file.listensAsConfigured()) {
+            if (file.listensEverywhere()) {
+                transport.setBindAddress(resolve(config.address()));
+            }
+            requireAddress(transport.getBindAddress(), config.address());
+        }
+        var advertised = config.self().advertised();
+        if (advertised.isPresent()) {
+            var host = resolve(advertised.get());
+            int port = advertised.get().port();
+            transport.setExternalAddr(host).setExternalPort(port);
+            LOG.log(Level.INFO, "node {0} advertises {1} to its peers", config.nodeId(), HostPort.of(host, port));
+        }
+    }
+
+    private static InetAddress resolve(HostPort address) throws UnknownHostException {
+        return InetAddress.getAllByName(address.bareHost())[0];
     }
 
     /**

@@ -33,7 +33,7 @@ final class DiscoveryElement implements Discovery.Handler<String> {
     /** Returns the configured addresses of all members in the notation of JGroups. */
     static String listedHosts(NodeConfig config) {
         return config.members().stream()
-                .map(Member::address)
+                .map(Member::peerAddress)
                 .flatMap(address -> address.map(DiscoveryElement::host).stream())
                 .collect(Collectors.joining(","));
     }

@@ -54,6 +54,14 @@ final class StackFile {
         return read(config.raft().stack()).contains("${" + BIND_ADDRESS + "}");
     }
 
+    /**
+     * Returns whether the node listens at all its addresses. JGroups refuses the wildcard in a file, so the stack has loopback
+     * instead, and the caller must set the address of the transport.
+     */
+    boolean listensEverywhere() {
+        return config.address().isWildcard() && config.self().advertised().isPresent();
+    }
+
     String fill(String template) {
         var method = config.raft().discovery().method();
         if (!template.contains(DISCOVERY) && !(config.raft().discovery() instanceof Discovery.Listed)) {
@@ -84,7 +92,7 @@ final class StackFile {
                 "concord.members",
                 members.stream().map(Member::id).collect(Collectors.joining(",")),
                 BIND_ADDRESS,
-                config.address().bareHost(),
+                listensEverywhere() ? "LOOPBACK" : config.address().bareHost(),
                 "concord.bind-port",
                 Integer.toString(config.address().port()),
                 "concord.initial-hosts",
