@@ -291,7 +291,7 @@ final class RaftCluster implements Cluster, Quorum {
      */
     private String addressOf(String id) {
         if (id.equals(config.nodeId())) {
-            return config.address().toString();
+            return config.self().peerAddress().orElseThrow().toString();
         }
         return seenAt.apply(id).or(() -> configured(id)).map(HostPort::toString).orElse("");
     }
