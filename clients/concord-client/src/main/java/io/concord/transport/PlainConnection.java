@@ -55,7 +55,7 @@ public final class PlainConnection {
     private static final Answer SERVED = new Answer.Responded("");
 
     private final ClientThreads threads = new ClientThreads();
-    private final Optional<String> token;
+    private final Supplier<Optional<String>> token;
     private final Optional<SSLContext> tls;
 
     /** A client for each scheme, created when it is first needed. */
@@ -91,6 +91,11 @@ public final class PlainConnection {
 
     /** @param tls empty for the JDK's default */
     public PlainConnection(Optional<String> token, Optional<SSLContext> tls) {
+        this(() -> token, tls);
+    }
+
+    /** @param token is called for each attempt, and must neither wait nor fail */
+    public PlainConnection(Supplier<Optional<String>> token, Optional<SSLContext> tls) {
         this.token = token;
         this.tls = tls;
     }
@@ -169,12 +174,12 @@ public final class PlainConnection {
 
         HttpResponse<T> run() {
             // Throws if a header is invalid, which no retry can change.
-            HttpExchange.request(uris.get(0), request, token);
+            HttpExchange.request(uris.get(0), request, token.get());
             var environment = threads.environment(this::failure);
             var endpoints = new Endpoints(uris, 1, 0, System.nanoTime());
             var failover = new Failover(endpoints, environment, ROUND_NANOS_MAX / uris.size(), ROUND_NANOS_MAX);
             // No timeout here: only the attempt's own result shows whether the request was sent.
-            var requests = new Requests(failover, TokenSource.constant(token), this, environment, FOREVER_NANOS);
+            var requests = new Requests(failover, TokenSource.immediate(token), this, environment, FOREVER_NANOS);
             var served = requests.send(request);
             try {
                 served.get();

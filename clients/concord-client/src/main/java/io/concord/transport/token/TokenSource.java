@@ -5,6 +5,7 @@ import io.concord.settings.TokenOrigin;
 import io.concord.transport.runtime.ClientThreads;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /** Provides the token for the next request. Thread-safe. */
 public interface TokenSource {
@@ -48,11 +49,15 @@ public interface TokenSource {
     }
 
     static TokenSource constant(Optional<String> token) {
-        var known = CompletableFuture.completedFuture(token);
+        return immediate(() -> token);
+    }
+
+    /** Returns a source that calls the supplier in the caller's thread, and has no substitute for a rejected token. */
+    static TokenSource immediate(Supplier<Optional<String>> token) {
         return new TokenSource() {
             @Override
             public CompletableFuture<Optional<String>> current() {
-                return known;
+                return CompletableFuture.completedFuture(token.get());
             }
 
             @Override
