@@ -13,7 +13,9 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Sends the requests of commands through the client's transport, with the endpoints, token and timeout of an {@link Access}. */
@@ -34,11 +36,20 @@ public final class RemoteCluster {
         this(access, IDLE_MAX);
     }
 
+    /** @param tokens creates the token of each attempt, instead of the token of {@code access} */
+    public RemoteCluster(Access access, Supplier<String> tokens) {
+        this(access, IDLE_MAX, () -> Optional.of(tokens.get()));
+    }
+
     /** @param idleMax maximum pause of a streamed response */
     RemoteCluster(Access access, Duration idleMax) {
+        this(access, idleMax, access::token);
+    }
+
+    private RemoteCluster(Access access, Duration idleMax, Supplier<Optional<String>> tokens) {
         this.access = access;
         this.idleMax = idleMax;
-        this.connection = new PlainConnection(access.token(), access.tls());
+        this.connection = new PlainConnection(tokens, access.tls());
     }
 
     public Access access() {

@@ -6,7 +6,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Base64;
+import java.util.function.Supplier;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
@@ -21,16 +23,19 @@ public final class SecretProof {
 
     /** Returns the proof as a bearer token for the cluster with this name. */
     public static String of(Path file, String cluster, Instant now) {
-        return of(InputFile.of(file), cluster, now);
+        return source(InputFile.of(file), cluster, () -> now).get();
     }
 
-    static String of(InputFile file, String cluster, Instant now) {
+    /** Reads the secret once, and returns a source of current proofs. A server can take longer to start than a proof is valid. */
+    static Supplier<String> source(InputFile file, String cluster, InstantSource clock) {
         try {
             var secret = file.text(SECRET_BYTES_MAX, "for a secret").strip();
             if (secret.isEmpty()) {
                 throw new IOException("the file is empty");
             }
-            return proof(secret, "{\"aud\":\"" + cluster + "\",\"iat\":" + now.getEpochSecond() + "}");
+            return () -> proof(
+                    secret,
+                    "{\"aud\":\"" + cluster + "\",\"iat\":" + clock.instant().getEpochSecond() + "}");
         } catch (IOException e) {
             throw file.unreadable("the secret", e);
         }

@@ -1,0 +1,92 @@
+package io.concord.cli.tokens;
+
+import static java.util.stream.Collectors.joining;
+
+import io.concord.cli.console.CommandFailure;
+import io.concord.cli.remote.Access;
+import io.concord.cli.rules.GrantText;
+import jakarta.json.JsonObject;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * The files and settings with which an application reaches its own caches.
+ *
+ * @param name has no dot, because the prefix {@code shop.} would include the caches of {@code shop.eu}
+ * @param folder as the user has named it: a relative path is also right on the application's machine
+ */
+record ApplicationFolder(String name, Path folder) {
+    private static final String TOKEN = "token";
+    private static final String AUTHORITIES = "ca.crt";
+
+    ApplicationFolder {
+        if (!name.matches("[\\p{L}\\p{N}_-]{1,49}")) {
+            throw CommandFailure.usage("'" + name + "' cannot be the prefix of an application's caches. Use up to 49"
+                    + " letters, digits, '_' and '-'");
+        }
+    }
+
+    JsonObject grant() {
+        return new GrantText().convert("read+write+delete+watch:" + name + ".**:**");
+    }
+
+    /** Creates the folder if it is missing. */
+    PendingFile openToken() {
+        try {
+            if (!Files.isDirectory(folder)) {
+                Files.createDirectories(folder);
+            }
+        } catch (IOException e) {
+            throw PendingFile.notWritable(folder, e);
+        }
+        return PendingFile.secret(folder.resolve(TOKEN));
+    }
+
+    void copyAuthorities(Access access) {
+        access.authorities().ifPresent(source -> {
+            try (var copy = PendingFile.readable(folder.resolve(AUTHORITIES))) {
+                copy.commit(Files.readAllBytes(source));
+            } catch (IOException e) {
+                throw CommandFailure.unreadable("the certificates to trust", source, e);
+            }
+        });
+    }
+
+    /** Returns settings of the client, which all frameworks read. */
+    Map<String, String> settings(Access access) {
+        var settings = new LinkedHashMap<String, String>();
+        settings.put(
+                "concord.client.endpoints",
+                access.endpoints().stream().map(URI::toString).collect(joining(",")));
+        if (access.authorities().isPresent()) {
+            settings.put(
+                    "concord.client.tls.truststore", folder.resolve(AUTHORITIES).toString());
+        }
+        settings.put("concord.client.token-file", folder.resolve(TOKEN).toString());
+        settings.put("concord.client.cache-prefix", name + ".");
+        settings.put("concord.client.preset", "local");
+        return settings;
+    }
+
+    /** Returns the text of a properties file. It is in ASCII, because frameworks read such files in different encodings. */
+    static String properties(Map<String, String> settings) {
+        return settings.entrySet().stream()
+                .map(setting -> setting.getKey() + "="
+                        + setting.getValue()
+                                .chars()
+                                .mapToObj(ApplicationFolder::escaped)
+                                .collect(joining()))
+                .collect(joining(System.lineSeparator()));
+    }
+
+    private static String escaped(int character) {
+        if (character < ' ' || character > '~') {
+            return "\\u%04x".formatted(character);
+        }
+        return (character == '\\' || character == ' ' ? "\\" : "") + (char) character;
+    }
+}
