@@ -15,13 +15,20 @@ import java.util.stream.Stream;
  * The description of a cluster, which later calls of {@code init} read again.
  *
  * @param names further hosts in every certificate, such as a load balancer
- * @param isCompose whether the members are containers on one machine
  */
-record Cluster(List<Member> members, List<Host> names, boolean isCompose) {
+record Cluster(List<Member> members, List<Host> names, Platform platform) {
     private static final Pattern WORD = Pattern.compile("\\S+");
 
-    static Cluster empty(boolean isCompose) {
-        return new Cluster(List.of(), List.of(), isCompose);
+    static Cluster empty(Platform platform) {
+        return new Cluster(List.of(), List.of(), platform);
+    }
+
+    boolean isCompose() {
+        return platform == Platform.COMPOSE;
+    }
+
+    boolean isPublished() {
+        return platform == Platform.CONTAINERS;
     }
 
     /** Reads a file with {@link #text}. */
@@ -29,7 +36,9 @@ record Cluster(List<Member> members, List<Host> names, boolean isCompose) {
         var values = new Properties();
         try (var in = Files.newBufferedReader(file)) {
             values.load(in);
-            var cluster = empty(words(values, "compose").contains("true"))
+            var cluster = empty(Platform.of(
+                            words(values, "compose").contains("true"),
+                            words(values, "containers").contains("true")))
                     .withMembers(words(values, "members"))
                     .withNames(words(values, "names"));
             if (cluster.members.isEmpty()) {
@@ -56,16 +65,18 @@ record Cluster(List<Member> members, List<Host> names, boolean isCompose) {
                 # Further names and addresses in every certificate.
                 names=%s
                 compose=%s
+                containers=%s
                 """.formatted(
                         Member.FORM,
                         members.stream().map(Member::text).collect(joining(" ")),
                         names.stream().map(Host::name).collect(joining(" ")),
-                        isCompose);
+                        isCompose(),
+                        isPublished());
     }
 
     Cluster withNames(List<String> texts) {
         var all = Stream.concat(names.stream(), texts.stream().map(Host::parse));
-        return new Cluster(members, all.distinct().toList(), isCompose);
+        return new Cluster(members, all.distinct().toList(), platform);
     }
 
     /** Returns the cluster with these members at the end of its list. */
@@ -78,11 +89,16 @@ record Cluster(List<Member> members, List<Host> names, boolean isCompose) {
     }
 
     private Cluster with(Member added) {
-        if (isCompose
+        if (isCompose()
                 && (!added.id().equals(added.host().name()) || added.host().isLoopback())) {
             throw CommandFailure.usage("with compose, '" + added.id() + "' cannot have the host '"
                     + added.host().name()
                     + "': id and host are the name of the service. Write only ids in lower case, such as n1 n2 n3");
+        }
+        if (isPublished() && added.host().isLoopback()) {
+            throw CommandFailure.usage("with --containers, '" + added.id() + "' cannot have the host '"
+                    + added.host().name() + "': in a container, that is the container itself. Write the address of"
+                    + " its host, or use --compose");
         }
         for (var member : members) {
             // Some file systems ignore case in the names of folders.
@@ -95,11 +111,11 @@ record Cluster(List<Member> members, List<Host> names, boolean isCompose) {
                         + " cannot reach each other. Use loopback for all members or for none");
             }
         }
-        return new Cluster(Stream.concat(members.stream(), Stream.of(added)).toList(), names, isCompose);
+        return new Cluster(Stream.concat(members.stream(), Stream.of(added)).toList(), names, platform);
     }
 
     private List<Integer> portsInUse(Host host) {
-        return isCompose
+        return isCompose()
                 ? members.stream().map(Member::httpsPort).toList()
                 : members.stream()
                         .filter(member -> member.host().machine().equals(host.machine()))
@@ -121,7 +137,7 @@ record Cluster(List<Member> members, List<Host> names, boolean isCompose) {
     String endpoints() {
         return members.stream()
                 .map(member ->
-                        "https://" + (isCompose ? new Host("127.0.0.1") : member.host()).withPort(member.httpsPort()))
+                        "https://" + (isCompose() ? new Host("127.0.0.1") : member.host()).withPort(member.httpsPort()))
                 .collect(joining(","));
     }
 }

@@ -21,6 +21,7 @@ import picocli.CommandLine.Parameters;
         name = "init",
         description = {
             "Creates the certificates, secrets and settings of a cluster.",
+            "  concord init n1=host1",
             "  concord init n1=host1 n2=host2 n3=host3",
             "  concord init --compose n1 n2 n3",
             "  concord init --add n4=host4",
@@ -51,6 +52,11 @@ public final class InitCommand extends TerminalCommand {
 
     @Option(names = "--compose", description = "Also write compose.yaml, which runs the members on this machine.")
     private boolean compose;
+
+    @Option(
+            names = "--containers",
+            description = "The members run in containers that publish their ports on the hosts.")
+    private boolean containers;
 
     @Option(names = "--image", paramLabel = "IMAGE", description = "Image for --compose (default: concord:VERSION).")
     private @Nullable String image;
@@ -84,6 +90,8 @@ public final class InitCommand extends TerminalCommand {
         refuseIf(renew && (add || !members.isEmpty()), "--renew renews all members; leave out --add and the members");
         refuseIf(!renew && members.isEmpty(), "name the members, such as n1=host1 n2=host2 n3=host3");
         refuseIf(compose && (add || renew), "leave out --compose: --add and --renew find it in the directory");
+        refuseIf(containers && (add || renew), "leave out --containers: --add and --renew find it in the directory");
+        refuseIf(containers && compose, "--compose is for one machine, and --containers for any hosts; choose one");
         refuseIf(add && !names.isEmpty(), "--name changes all certificates; use it with --renew instead of --add");
         refuseIf(image != null && !compose, "--image needs --compose");
         refuseIf(
@@ -108,7 +116,9 @@ public final class InitCommand extends TerminalCommand {
         if (add) {
             return steps.added(folders.add(members), members.size());
         }
-        var cluster = Cluster.empty(compose).withMembers(members).withNames(names);
+        var cluster = Cluster.empty(Platform.of(compose, containers))
+                .withMembers(members)
+                .withNames(names);
         var version = Objects.requireNonNullElse(getClass().getPackage().getImplementationVersion(), "latest");
         folders.create(cluster, Objects.requireNonNullElse(image, "concord:" + version));
         if (members.size() % 2 == 0) {

@@ -15,7 +15,6 @@ import java.util.function.UnaryOperator;
  */
 record NextSteps(Path directory, String concord) {
     private static final String FIRST_TOKEN = "token create root --group concord-admin";
-    private static final String SYSTEMD = "For systemd, see docs/operations/machines.md in the manual.";
 
     String created(Cluster cluster) {
         return """
@@ -31,18 +30,18 @@ record NextSteps(Path directory, String concord) {
     private String startMachines(Cluster cluster) {
         return """
                 1. Copy each member's folder to its host, and start all members within %s hours.
-                   %s
                 %s
                 2. Create the first token, which is valid for 30 days:
                     %s
-                    %s %s --secret-file %s --timeout 60s > %s
+                    %s %s --secret-file %s --timeout 3m --file %s
                     %s status
                 3. When the cluster runs, make sure that the folders here cannot found it again:
                     rm -f %s/*/founding/bootstrap
+
+                'concord token create NAME --application DIR' then prints the settings of an application.
                 """.formatted(
                         ClusterFolders.FOUNDING_TIME.toHours(),
-                        SYSTEMD,
-                        servers(cluster.members()),
+                        servers(cluster, cluster.members()),
                         exports(),
                         concord,
                         FIRST_TOKEN,
@@ -58,7 +57,7 @@ record NextSteps(Path directory, String concord) {
                     cd %s
                     docker compose up -d --wait
                 2. Create the first token, which is valid for 30 days:
-                    %s --secret-file /etc/concord/tokens.secret > admin.token
+                    (umask 077; %s --secret-file /etc/concord/tokens.secret > admin.token)
                     %s --token-file - < admin.token
 
                 Clients on this machine trust client/ca.crt, and connect to %s
@@ -77,7 +76,7 @@ record NextSteps(Path directory, String concord) {
                 .subList(cluster.members().size() - count, cluster.members().size());
         var start = cluster.isCompose()
                 ? "Start each new member:\n    cd " + path("") + "\n    docker compose up -d " + ids(added, " ")
-                : "Copy each new folder to its host, and start the member.\n   " + SYSTEMD + "\n" + servers(added);
+                : "Copy each new folder to its host, and start the member.\n" + servers(cluster, added);
         var vote = cluster.isCompose()
                 ? commands(added, id -> inContainer(cluster, "member add " + id) + " --token-file - < admin.token")
                 : "    " + exports() + "\n" + commands(added, id -> concord + " member add " + id);
@@ -113,15 +112,30 @@ record NextSteps(Path directory, String concord) {
                         .orElse("Clients need no change.\n");
     }
 
-    private String servers(List<Member> members) {
-        return commands(members, id -> concord + " server " + path(id));
+    private String servers(Cluster cluster, List<Member> members) {
+        return cluster.isPublished()
+                ? "   Work as root. docs/operations/containers.md in the manual explains the commands.\n"
+                        + members.stream().map(this::container).collect(joining("\n"))
+                : "   For systemd, run the archive's 'systemd/install FOLDER' instead: see docs/operations/single-server.md.\n"
+                        + commands(members, id -> concord + " server " + path(id));
+    }
+
+    private String container(Member member) {
+        return ("    chown -R 1001 %2$s\n    podman run --detach --name concord-%1$s --restart always --stop-timeout 90"
+                        + " --memory 1g -p %3$s:%3$s -p %4$s:%4$s --env-file %2$s/concord.env -v %5$s:/etc/concord:Z"
+                        + " -v concord-%1$s:/concord/data concord")
+                .formatted(
+                        member.id(),
+                        path(member.id()),
+                        member.httpsPort(),
+                        member.clusterPort(),
+                        absolute(member.id()));
     }
 
     /** Names the profile, so that it overrides variables for another cluster, such as those of {@code concord dev}. */
     private String exports() {
-        var base = directory.isAbsolute() ? "" : "\"$PWD\"/";
-        return "export CONCORD_PROFILE=default CONCORD_PROFILES=" + base + path(ClusterFolders.PROFILE)
-                + "\n    export CONCORD_TOKEN= CONCORD_TOKEN_FILE=" + base + path(ClusterFolders.TOKEN);
+        return "export CONCORD_PROFILE=default CONCORD_PROFILES=" + absolute(ClusterFolders.PROFILE)
+                + "\n    export CONCORD_TOKEN= CONCORD_TOKEN_FILE=" + absolute(ClusterFolders.TOKEN);
     }
 
     private static String inContainer(Cluster cluster, String command) {
@@ -130,6 +144,10 @@ record NextSteps(Path directory, String concord) {
                 .collect(joining(","));
         return "docker compose exec -T " + cluster.members().get(0).id() + " concord " + command + " --endpoint "
                 + endpoints + " --ca-file /etc/concord/ca.crt";
+    }
+
+    private String absolute(String name) {
+        return (directory.isAbsolute() ? "" : "\"$PWD\"/") + path(name);
     }
 
     private String path(String name) {

@@ -39,10 +39,15 @@ final class Templates {
                         member.host().isLoopback() ? member.host().name() : "*",
                         cluster.isCompose() ? Member.HTTPS_PORT : member.httpsPort(),
                         member.httpPort());
-        return cluster.isCompose()
-                ? text
-                : text
-                        + "\n# Heap size. In a container, delete this setting: the heap then follows the limit of memory.\nJVM_ARGS=-Xmx1g\n";
+        return text
+                + switch (cluster.platform()) {
+                    case MACHINES ->
+                        "\n# Heap size. In a container, delete this setting: the heap then follows the limit of memory.\nJVM_ARGS=-Xmx1g\n";
+                    case CONTAINERS ->
+                        "\n# The published port to which the other members connect.\nCONCORD_CLUSTER_ADVERTISED_ADDRESS="
+                                + member.host().withPort(member.clusterPort()) + "\n";
+                    case COMPOSE -> "";
+                };
     }
 
     /** The start script {@code concord-server} checks the time. */

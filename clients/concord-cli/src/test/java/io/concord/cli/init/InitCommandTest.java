@@ -98,6 +98,9 @@ class InitCommandTest {
             n1=localhost n2=b           | cannot reach each other
             --compose n1=a              | name of the service
             --compose n1 --image a}b    | is not an image
+            --containers n1=localhost   | the container itself
+            --containers --compose n1   | choose one
+            --containers --add n2       | leave out --containers
             --renew n1                  | renews all members
             """)
     void bad_input_is_explained_and_writes_nothing(String arguments, String message) {
@@ -215,9 +218,23 @@ class InitCommandTest {
                 .containsExactly("rwx------", "rwxr-xr-x", "rwxrwxrwx", "rw-r--r--", "rw-------");
     }
 
+    @Test
+    void containers_advertise_their_published_ports_also_when_they_are_added() throws IOException {
+        init(0, "--containers n1=10.0.0.1");
+
+        assertThat(init(0, "--add n2=[fd00::2]:7900:8443")).contains("-p 8443:8443 -p 7900:7900");
+
+        assertThat(file("n1/concord.env")).content().contains("ADVERTISED_ADDRESS=10.0.0.1:7800\n");
+        assertThat(file("n2/concord.env"))
+                .content()
+                .contains("ADVERTISED_ADDRESS=[fd00::2]:7900\n")
+                .doesNotContain("JVM_ARGS");
+        assertThat(modes("n2/tls.key", "n2/tokens.secret")).containsOnly("rw-------");
+    }
+
     private void createAt(Instant time) throws IOException {
         new ClusterFolders(file(""), Clock.fixed(time, ZoneOffset.UTC))
-                .create(Cluster.empty(false).withMembers(List.of("n1")), "");
+                .create(Cluster.empty(Platform.MACHINES).withMembers(List.of("n1")), "");
     }
 
     private String init(int exitCode, String arguments) {
