@@ -124,6 +124,13 @@ class ArchiveIT {
                         "pkg:maven/io.openliberty/openliberty-runtime@");
     }
 
+    @Test
+    void every_file_belongs_to_user_0_and_no_other_user_can_change_it() throws IOException {
+        assertThat(shell.run("tar -tvzf " + name + ".tar.gz").lines())
+                .isNotEmpty()
+                .allMatch(line -> line.matches("(-rw-r--r--|[-d]rwxr-xr-x) 0/0 .*"));
+    }
+
     /** Starts a node, runs commands as soon as it is ready, stops it, and returns what the last command printed. */
     private static String whileServing(OperatorShell shell, String start, NodeLayout node, List<String> commands)
             throws IOException {
