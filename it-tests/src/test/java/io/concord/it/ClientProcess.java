@@ -49,15 +49,25 @@ final class ClientProcess implements AutoCloseable {
         for (var endpoint : host.endpoints()) {
             proxies.add(LossyProxy.open(endpoint.getPort(), LOSE_ONE_IN, steps.hashCode()));
         }
-        var builder = new ProcessBuilder(command)
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
-                .redirectOutput(steps.toFile());
+        var builder = builder(command, steps);
         var endpoints = proxies.stream()
                 .map(proxy -> "http://127.0.0.1:" + proxy.port())
                 .collect(Collectors.joining(","));
         builder.environment().put("CONCORD_ENDPOINTS", endpoints);
         builder.environment().put("CONCORD_TOKEN", host.token(TokenGroup.WRITER));
         return new ClientProcess(builder.start(), steps, proxies);
+    }
+
+    /** Starts a caller that has its own settings, in this working directory. It cannot be cut off. */
+    static ClientProcess startIn(Path directory, List<String> command, Path steps) throws IOException {
+        return new ClientProcess(
+                builder(command, steps).directory(directory.toFile()).start(), steps, List.of());
+    }
+
+    private static ProcessBuilder builder(List<String> command, Path steps) {
+        return new ProcessBuilder(command)
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .redirectOutput(steps.toFile());
     }
 
     /** Pauses the process, and waits until each of its threads has stopped. On a busy machine they go on for a moment. */

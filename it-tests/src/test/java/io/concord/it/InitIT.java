@@ -111,7 +111,8 @@ class InitIT {
         }
     }
 
-    private static List<String> commands(String printed) {
+    /** Returns the commands in the output of {@code init}. */
+    static List<String> commands(String printed) {
         return printed.lines()
                 .filter(line -> line.startsWith("    "))
                 .map(String::strip)

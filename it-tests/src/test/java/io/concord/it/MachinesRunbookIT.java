@@ -57,9 +57,7 @@ class MachinesRunbookIT {
             machines.put(node.id(), new SystemdMachine(node, root.resolve(node.id())));
         }
         programs.program("systemctl", arguments -> machine(current).systemctl(arguments));
-        programs.program(
-                "useradd",
-                arguments -> assertThat(arguments).startsWith("--system").endsWith("concord"));
+        SystemdMachine.replaceProgramsOfRoot(programs);
         programs.program("chown", arguments -> assertThat(arguments).startsWith("-R", "concord"));
         programs.program("mail");
         programs.program("journalctl", arguments -> assertThat(arguments).endsWith("-u", "concord"));
@@ -67,18 +65,6 @@ class MachinesRunbookIT {
         programs.program("dig", arguments -> assertThat(arguments).endsWith("SRV", "localhost"));
         programs.script("concord", "#!/bin/sh\nexec '" + machine("n1").path("/usr/local/bin/concord") + "' \"$@\"\n");
         programs.script("uuidgen", "#!/bin/sh\ncat /proc/sys/kernel/random/uuid\n");
-        // Skips the options for owner and group: the test does not run as root, and the group does not exist.
-        programs.script("install", """
-                #!/bin/sh
-                for argument in "$@"; do
-                    shift
-                    case $argument in
-                        -g|-o) skipped=yes ;;
-                        *) if [ "${skipped:-}" ]; then skipped=; else set -- "$@" "$argument"; fi ;;
-                    esac
-                done
-                exec /usr/bin/install "$@"
-                """);
     }
 
     @AfterEach

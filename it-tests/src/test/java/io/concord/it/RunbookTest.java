@@ -3,6 +3,8 @@ package io.concord.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -50,6 +52,15 @@ class RunbookTest {
                             ArchiveIT.class,
                             "One node",
                             ArchiveIT.class)),
+            Map.entry(
+                    SingleServerPage.DOCUMENT,
+                    Map.of(
+                            "Install on a machine", SingleServerIT.class,
+                            "Or install in a container", SingleContainerIT.class,
+                            "Connect an application", SingleServerIT.class,
+                            "Keep it running", SingleServerIT.class,
+                            "After a lost disk", SingleServerIT.class,
+                            "Grow to three members", SingleServerIT.class)),
             Map.entry("docs/operations/existing-liberty-server.md", Map.of("Install", OwnLibertyIT.class)),
             Map.entry(
                     "docs/operations/containers.md",
@@ -104,6 +115,29 @@ class RunbookTest {
             assertThat(new TreeSet<>(Runbook.of(document).headings().keySet()))
                     .as(document)
                     .isEqualTo(new TreeSet<>(run));
+        }
+    }
+
+    @Test
+    void one_server_takes_at_most_ten_commands_to_a_caching_application() throws IOException {
+        var page = Runbook.of(SingleServerPage.DOCUMENT);
+        int connect = page.blocks("Connect an application").stream()
+                .mapToInt(List::size)
+                .sum();
+
+        assertThat(page.block("Install on a machine")).hasSizeLessThanOrEqualTo(10 - connect);
+        assertThat(page.block("Or install in a container")).hasSizeLessThanOrEqualTo(10 - connect);
+    }
+
+    @Test
+    void no_command_redirects_a_token_into_a_file_that_others_can_read() throws IOException {
+        for (var document : Runbook.documents()) {
+            assertThat(Files.readString(Runbook.file(document))
+                            .replace("\\\n", "")
+                            .lines())
+                    .as(document)
+                    .filteredOn(line -> line.matches(".*concord (token create|dev token)[^`]* >.*"))
+                    .allMatch(line -> line.contains("umask 077") || line.contains(" --application "));
         }
     }
 

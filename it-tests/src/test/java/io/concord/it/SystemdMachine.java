@@ -1,5 +1,7 @@
 package io.concord.it;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.concord.cli.dev.layout.NodeLayout;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -8,6 +10,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +42,25 @@ final class SystemdMachine implements AutoCloseable {
                 List.of("/opt", "/etc/systemd/system", "/etc/concord", "/usr/local/bin", "/var/lib", "/var/log")) {
             Files.createDirectories(path(place));
         }
+    }
+
+    /** Adds substitutes for the programs that create the user of the service and give files to it. */
+    static void replaceProgramsOfRoot(StandIns programs) throws IOException {
+        programs.program(
+                "useradd",
+                arguments -> assertThat(arguments).startsWith("--system").endsWith("concord"));
+        // Skips the options for owner and group: the test does not run as root, and the group does not exist.
+        programs.script("install", """
+                #!/bin/sh
+                for argument in "$@"; do
+                    shift
+                    case $argument in
+                        -g|-o) skipped=yes ;;
+                        *) if [ "${skipped:-}" ]; then skipped=; else set -- "$@" "$argument"; fi ;;
+                    esac
+                done
+                exec /usr/bin/install "$@"
+                """);
     }
 
     NodeLayout node() {
@@ -82,6 +104,11 @@ final class SystemdMachine implements AutoCloseable {
             case "status concord" -> require(running != null && running.isAlive(), "the process does not run");
             default -> throw new IllegalArgumentException("not known here: " + arguments);
         }
+    }
+
+    /** Kills the node, and does not restart it. */
+    void kill() throws InterruptedException {
+        Objects.requireNonNull(running).process().destroyForcibly().waitFor();
     }
 
     private void start() throws IOException {

@@ -26,7 +26,7 @@ final class VersionClients implements AutoCloseable {
     /** Longer than the first rest of a late client. */
     private static final Duration REST_MAX = Duration.ofSeconds(15);
 
-    private final Host host;
+    private final Starter starter;
     private final Class<?> main;
     private final Path files;
     private final VersionHistory history = new VersionHistory();
@@ -35,8 +35,17 @@ final class VersionClients implements AutoCloseable {
 
     private record Running(ClientProcess process, VersionLog log, List<String> command) {}
 
+    /** Starts a process whose output goes to a file. */
+    interface Starter {
+        ClientProcess start(List<String> command, Path steps) throws IOException;
+    }
+
     VersionClients(Host host, Class<?> main, String directory) throws IOException {
-        this.host = host;
+        this((command, steps) -> ClientProcess.start(host, command, steps), main, directory);
+    }
+
+    VersionClients(Starter starter, Class<?> main, String directory) throws IOException {
+        this.starter = starter;
         this.main = main;
         this.files = Files.createDirectories(Clusters.emptied(directory));
     }
@@ -54,7 +63,7 @@ final class VersionClients implements AutoCloseable {
         kill(number);
         var file = files.resolve(logs.size() + ".txt");
         var log = new VersionLog(file);
-        running.put(number, new Running(ClientProcess.start(host, command, file), log, command));
+        running.put(number, new Running(starter.start(command, file), log, command));
         logs.add(log);
     }
 
