@@ -91,6 +91,21 @@ tests:
   - {eval_time: 24m, alertname: ConcordRestarts, exp_alerts: []}
   - {eval_time: 20m, alertname: ConcordNoSpareMember, exp_alerts: []}
 
+- name: a single server and its restart raise no alerts
+  interval: 15s
+  input_series:
+  - {series: 'up{job="concord",instance="n1"}', values: '1x200 0 0 1x40'}
+  - {series: 'concord_raft_has_leader{job="concord",instance="n1"}', values: '1x200 stale _ 1x40'}
+  - {series: 'concord_raft_reachable_voters{job="concord",instance="n1"}', values: '1x200 stale _ 1x40'}
+  - {series: 'concord_raft_voters{job="concord",instance="n1"}', values: '1x200 stale _ 1x40'}
+  - {series: 'concord_raft_majority{job="concord",instance="n1"}', values: '1x200 stale _ 1x40'}
+  alert_rule_test:
+  - {eval_time: 49m, alertname: ConcordNoSpareMember, exp_alerts: []}
+  - {eval_time: 49m, alertname: ConcordMemberUnreachable, exp_alerts: []}
+  - {eval_time: 50m30s, alertname: ConcordDown, exp_alerts: []}
+  - {eval_time: 50m30s, alertname: ConcordMemberDown, exp_alerts: []}
+  - {eval_time: 50m30s, alertname: ConcordNoLeader, exp_alerts: []}
+
 - name: an import into an empty disk, and a disk of unknown size, raise no disk alerts
   interval: 15s
   input_series:
