@@ -1,7 +1,25 @@
 # All values with their defaults. values.schema.json refuses unknown and invalid values. "Name of a Secret" and "name of a
 # ConfigMap" mean an object that you create in the namespace of the release.
 
-# Number of pods. Start with 3 or 5: the pods of the first installation get a vote. Pods that you add later are learners
+# With false, the chart creates nothing. See docs/operations/kubernetes-dependency.md, also for the next values.
+enabled: true
+# Replaces 'concord' in the label app.kubernetes.io/name, and follows the name of the release in the names of objects.
+nameOverride: ""
+# Name of the StatefulSet, with which all other names begin. Default: RELEASE, or RELEASE-concord for a dependency.
+fullnameOverride: ""
+# Labels for all objects and pods, except the claims of volumes.
+commonLabels: {}
+
+# The ServiceAccount of the members and of the Job for backups. They need no permissions.
+serviceAccount:
+  create: false
+  # Default: the name of the StatefulSet with 'create', or else the default account of the namespace.
+  name: ""
+  annotations: {}
+  # Mounts the token of the account, for a sidecar that needs it.
+  automount: false
+
+# Number of pods. Start with 1, 3 or 5: the pods of the first installation get a vote. Pods that you add later are learners
 # until you promote them, see docs/operations/kubernetes.md.
 replicas: 3
 
@@ -180,6 +198,9 @@ backup:
   # Addresses of the nodes, separated by commas. Their names must be in the certificate for clients. Default: all pods by
   # their names in the headless service, https://concord-0.concord-members.NAMESPACE.svc:9443,...
   endpoints: ""
+  # Labels and annotations for the pods of this Job.
+  podLabels: {}
+  podAnnotations: {}
   # The Job that ends the founding has these resources, too.
   resources:
     requests:
@@ -193,6 +214,7 @@ backup:
 updateStrategy:
   partition: 0
 
+# Labels and annotations for the pods of the members and of the Job that ends the founding.
 podLabels: {}
 podAnnotations: {}
 priorityClassName: ""

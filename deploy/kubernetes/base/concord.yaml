@@ -8,9 +8,9 @@ metadata:
   name: concord
   namespace: concord
   labels:
-    app.kubernetes.io/name: concord
     app.kubernetes.io/instance: concord
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
+    app.kubernetes.io/name: concord
+    app.kubernetes.io/version: 0.1.0-SNAPSHOT
 spec:
   podSelector:
     matchLabels:
@@ -69,9 +69,9 @@ metadata:
   name: concord
   namespace: concord
   labels:
-    app.kubernetes.io/name: concord
     app.kubernetes.io/instance: concord
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
+    app.kubernetes.io/name: concord
+    app.kubernetes.io/version: 0.1.0-SNAPSHOT
 spec:
   maxUnavailable: 1
   selector:
@@ -87,9 +87,9 @@ metadata:
   name: concord
   namespace: concord
   labels:
-    app.kubernetes.io/name: concord
     app.kubernetes.io/instance: concord
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
+    app.kubernetes.io/name: concord
+    app.kubernetes.io/version: 0.1.0-SNAPSHOT
 data:
   CONCORD_CLUSTER_NAME: "concord"
   CONCORD_CLUSTER_MEMBERS: "concord-0,concord-1,concord-2"
@@ -102,16 +102,16 @@ data:
   MP_JWT_VERIFY_PUBLICKEY_LOCATION: "file:/concord/token-key/token-key.pem"
 ---
 # Source: concord/templates/services.yaml
-# For the members only. It includes pods that are not ready, because members must find each other to become ready.
+# Gives each pod a name. It includes pods that are not ready, because members must find each other to become ready.
 apiVersion: v1
 kind: Service
 metadata:
   name: concord-members
   namespace: concord
   labels:
-    app.kubernetes.io/name: concord
     app.kubernetes.io/instance: concord
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
+    app.kubernetes.io/name: concord
+    app.kubernetes.io/version: 0.1.0-SNAPSHOT
 spec:
   clusterIP: None
   publishNotReadyAddresses: true
@@ -122,6 +122,10 @@ spec:
     - name: cluster
       port: 7800
       targetPort: cluster
+    # Clients use the names of the pods, and a service mesh routes only the listed ports.
+    - name: https
+      port: 9443
+      targetPort: https
 ---
 # Source: concord/templates/services.yaml
 # For clients. It includes only pods that are ready.
@@ -131,9 +135,9 @@ metadata:
   name: concord
   namespace: concord
   labels:
-    app.kubernetes.io/name: concord
     app.kubernetes.io/instance: concord
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
+    app.kubernetes.io/name: concord
+    app.kubernetes.io/version: 0.1.0-SNAPSHOT
 spec:
   type: ClusterIP
   selector:
@@ -151,9 +155,9 @@ metadata:
   name: concord
   namespace: concord
   labels:
-    app.kubernetes.io/name: concord
     app.kubernetes.io/instance: concord
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
+    app.kubernetes.io/name: concord
+    app.kubernetes.io/version: 0.1.0-SNAPSHOT
 spec:
   replicas: 3
   serviceName: concord-members
@@ -176,9 +180,9 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/name: concord
         app.kubernetes.io/instance: concord
-        app.kubernetes.io/version: "0.1.0-SNAPSHOT"
+        app.kubernetes.io/name: concord
+        app.kubernetes.io/version: 0.1.0-SNAPSHOT
     spec:
       automountServiceAccountToken: false
       enableServiceLinks: false

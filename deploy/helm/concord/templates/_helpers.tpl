@@ -1,15 +1,50 @@
-{{- define "concord.name" -}}
-{{- .Release.Name | trunc 40 | trimSuffix "-" -}}
+{{/* 'true' unless the chart is disabled. The values of an older chart have no 'enabled'. */}}
+{{- define "concord.enabled" -}}
+{{- if ne (toString .Values.enabled) "false" -}}true{{- end -}}
 {{- end -}}
 
 {{- define "concord.selector" -}}
-app.kubernetes.io/name: concord
+app.kubernetes.io/name: {{ include "concord.nameLabel" . }}
 app.kubernetes.io/instance: {{ .Release.Name }}
 {{- end -}}
 
 {{- define "concord.labels" -}}
-{{ include "concord.selector" . }}
-app.kubernetes.io/version: {{ .Chart.AppVersion | quote }}
+{{- include "concord.labelsWith" (list . "concord.selector" dict) -}}
+{{- end -}}
+
+{{/* Takes the context, the template of a selector, and labels that override commonLabels. No label overrides the selector. */}}
+{{- define "concord.labelsWith" -}}
+{{- $root := first . -}}
+{{- $version := ternary (dict "app.kubernetes.io/version" $root.Chart.AppVersion) dict (eq (index . 1) "concord.selector") -}}
+{{- $selector := include (index . 1) $root | fromYaml -}}
+{{- mergeOverwrite $version ($root.Values.commonLabels | default dict) (last . | default dict) $selector | toYaml -}}
+{{- end -}}
+
+{{/* Takes the context, the template of a selector, and the values with podLabels and podAnnotations. */}}
+{{- define "concord.podMetadata" -}}
+labels:
+  {{- include "concord.labelsWith" (list (first .) (index . 1) (last .).podLabels) | nindent 2 }}
+{{- with (last .).podAnnotations }}
+annotations:
+  {{- toYaml . | nindent 2 }}
+{{- end }}
+{{- end -}}
+
+{{/* The ServiceAccount of the members and of the Job for backups; empty for the default of the namespace. */}}
+{{- define "concord.serviceAccount" -}}
+{{- if (.Values.serviceAccount).name -}}
+{{ .Values.serviceAccount.name }}
+{{- else if (.Values.serviceAccount).create -}}
+{{ include "concord.name" . }}
+{{- end -}}
+{{- end -}}
+
+{{/* The fields of a pod that uses that ServiceAccount. */}}
+{{- define "concord.podAccount" -}}
+automountServiceAccountToken: {{ (.Values.serviceAccount).automount | default false }}
+{{- with include "concord.serviceAccount" . }}
+serviceAccountName: {{ . | quote }}
+{{- end }}
 {{- end -}}
 
 {{/* The ids of the members, which are the names of the pods. DNS provides the addresses. */}}
@@ -26,11 +61,16 @@ app.kubernetes.io/version: {{ .Chart.AppVersion | quote }}
 {{- end -}}
 
 {{- define "concord.backupSelector" -}}
-app.kubernetes.io/name: concord-backup
+app.kubernetes.io/name: {{ include "concord.nameLabel" . }}-backup
 app.kubernetes.io/instance: {{ .Release.Name }}
 {{- end -}}
 
-{{/* The address of each pod, so that a client can try the next one if a pod fails. */}}
+{{- define "concord.foundingSelector" -}}
+app.kubernetes.io/name: {{ include "concord.nameLabel" . }}-founding
+app.kubernetes.io/instance: {{ .Release.Name }}
+{{- end -}}
+
+{{/* The address of each pod, so that a client can try the next one if a pod fails. The charts of applications call this, too. */}}
 {{- define "concord.endpoints" -}}
 {{- $root := . -}}
 {{- $name := include "concord.name" . -}}

@@ -1,6 +1,6 @@
 {{/*
 Asks Kubernetes for the state of an installation with secrets.generate:
-  new       Nothing is left of an earlier installation.
+  new       Nothing is left of an earlier installation. An upgrade that adds this chart to a release finds this state, too.
   founding  The ConfigMap that allows founding exists, so no pod has been ready yet.
   existing  The cluster has been founded.
 */}}
@@ -30,10 +30,10 @@ Asks Kubernetes for the state of an installation with secrets.generate:
 {{- end -}}
 {{- if lookup "v1" "ConfigMap" $namespace (printf "%s-founding" $name) -}}
 founding
-{{- else if or $volumes .Release.IsUpgrade -}}
+{{- else if or $volumes (lookup "v1" "Service" $namespace (printf "%s-members" $name)) -}}
 existing
 {{- else if $left -}}
-{{- fail (printf "the Secret %s is left from an earlier cluster, but the volumes of that cluster are gone. Restore its PersistentVolumeClaims (data-%s-0, ...). To found a new, empty cluster instead, run '%s' and install again" $left $name (include "concord.allowFounding" .)) -}}
+{{- fail (printf "the Secret %s is left from an earlier cluster, but the volumes of that cluster are gone. Restore its PersistentVolumeClaims (data-%s-0, ...). To found a new, empty cluster instead, run '%s' and repeat your command" $left $name (include "concord.allowFounding" .)) -}}
 {{- else -}}
 new
 {{- end -}}

@@ -1,4 +1,4 @@
-{{- if .Values.backup.enabled }}
+{{- if and (include "concord.enabled" .) .Values.backup.enabled }}
 {{- $name := include "concord.name" . }}
 {{- $issued := include "concord.issuedHttpsSecret" . }}
 # Creates and checks a backup on a schedule, and only then deletes old ones. See docs/operations/backup.md.
@@ -23,12 +23,11 @@ spec:
       backoffLimit: 2
       template:
         metadata:
-          labels:
-            # Not the labels of the members, so that their services and policies do not select this pod.
-            {{- include "concord.backupSelector" . | nindent 12 }}
+          # Not the labels of the members, so that their services and policies do not select this pod.
+          {{- include "concord.podMetadata" (list . "concord.backupSelector" .Values.backup) | nindent 10 }}
         spec:
           restartPolicy: Never
-          automountServiceAccountToken: false
+          {{- include "concord.podAccount" . | nindent 10 }}
           {{- include "concord.jobPod" . | nindent 10 }}
           containers:
             - name: backup

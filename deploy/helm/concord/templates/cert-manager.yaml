@@ -1,4 +1,4 @@
-{{- if (.Values.secrets).certManager }}
+{{- if and (include "concord.enabled" .) (.Values.secrets).certManager }}
 {{- $name := include "concord.name" . }}
 ---
 apiVersion: cert-manager.io/v1

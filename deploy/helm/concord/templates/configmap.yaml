@@ -1,4 +1,6 @@
+{{- if include "concord.enabled" . -}}
 {{- include "concord.refusals" . -}}
+{{- include "concord.reserveNames" . -}}
 # Pods read these settings when they start. A change restarts no pod.
 apiVersion: v1
 kind: ConfigMap
@@ -54,4 +56,5 @@ metadata:
 data:
   telemetry.xml: |
     {{- .Files.Get "files/telemetry.xml" | nindent 4 }}
+{{- end }}
 {{- end }}

@@ -1,10 +1,10 @@
-{{- if (.Values.secrets).generate }}
+{{- if and (include "concord.enabled" .) (.Values.secrets).generate }}
 {{- $name := include "concord.name" . }}
 {{- $state := include "concord.state" . }}
 {{- if eq $state "new" }}
 ---
 # While this ConfigMap exists, pods with empty volumes found a cluster. It is a hook, so that an upgrade before the first start
-# keeps it, and a rollback does not create it again.
+# keeps it, and a rollback does not create it again. An upgrade creates it only if it adds this chart to a release.
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -13,7 +13,7 @@ metadata:
   labels:
     {{- include "concord.labels" . | nindent 4 }}
   annotations:
-    helm.sh/hook: pre-install
+    helm.sh/hook: pre-install,pre-upgrade
     # Helm creates it before the Secrets, so that an interrupted installation can be repeated.
     helm.sh/hook-weight: "-1"
 data:
@@ -76,9 +76,7 @@ spec:
   backoffLimit: 1000000
   template:
     metadata:
-      labels:
-        app.kubernetes.io/name: concord-founding
-        app.kubernetes.io/instance: {{ .Release.Name }}
+      {{- include "concord.podMetadata" (list . "concord.foundingSelector" .Values) | nindent 6 }}
     spec:
       restartPolicy: OnFailure
       serviceAccountName: {{ $name }}-founding

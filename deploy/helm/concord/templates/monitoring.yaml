@@ -1,6 +1,7 @@
-{{- if .Values.prometheusOperator.enabled }}
+{{- if and (include "concord.enabled" .) .Values.prometheusOperator.enabled }}
 {{- $name := include "concord.name" . }}
 {{- with .Values.prometheusOperator }}
+{{- $labels := mergeOverwrite (include "concord.labels" $ | fromYaml) (.labels | default dict) }}
 # Makes Prometheus scrape every pod.
 apiVersion: monitoring.coreos.com/v1
 kind: PodMonitor
@@ -8,10 +9,7 @@ metadata:
   name: {{ $name }}
   namespace: {{ $.Release.Namespace }}
   labels:
-    {{- include "concord.labels" $ | nindent 4 }}
-    {{- with .labels }}
-    {{- toYaml . | nindent 4 }}
-    {{- end }}
+    {{- toYaml $labels | nindent 4 }}
 spec:
   # Sets the label job=concord, which the alerts and the dashboard use.
   jobLabel: app.kubernetes.io/name
@@ -47,6 +45,11 @@ spec:
         # Distinguishes this cluster from others that the same Prometheus monitors.
         - targetLabel: concord_cluster
           replacement: {{ printf "%s/%s" $.Release.Namespace $name }}
+        {{- if ne (include "concord.nameLabel" $) "concord" }}
+        # An alias or nameOverride has changed the label that jobLabel names.
+        - targetLabel: job
+          replacement: concord
+        {{- end }}
 ---
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
@@ -54,10 +57,7 @@ metadata:
   name: {{ $name }}
   namespace: {{ $.Release.Namespace }}
   labels:
-    {{- include "concord.labels" $ | nindent 4 }}
-    {{- with .labels }}
-    {{- toYaml . | nindent 4 }}
-    {{- end }}
+    {{- toYaml $labels | nindent 4 }}
 spec:
   {{- $.Files.Get "files/concord-alerts.yaml" | nindent 2 }}
 {{- end }}

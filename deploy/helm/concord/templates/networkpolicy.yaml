@@ -1,4 +1,4 @@
-{{- if .Values.networkPolicy.enabled }}
+{{- if and (include "concord.enabled" .) .Values.networkPolicy.enabled }}
 # Allows connections from members, clients and monitoring, and connections to members and DNS. If they are configured, the
 # issuer's key set and the collector of traces can be reached, too.
 apiVersion: networking.k8s.io/v1

@@ -2,7 +2,7 @@
 The generated Secrets. Each is a hook, and is rendered only when it must be written. Hooks are not among the objects that Helm
 manages, so a rollback brings no old certificate back, and helm uninstall keeps the Secrets, like the volumes.
 */ -}}
-{{- if (.Values.secrets).generate }}
+{{- if and (include "concord.enabled" .) (.Values.secrets).generate }}
 {{- $name := include "concord.name" . }}
 {{- $namespace := .Release.Namespace }}
 {{- $existing := eq (include "concord.state" .) "existing" }}
@@ -21,7 +21,7 @@ metadata:
   name: {{ $tokensName }}
   namespace: {{ $namespace }}
   labels:
-    {{- include "concord.selector" . | nindent 4 }}
+    {{- include "concord.labels" . | nindent 4 }}
   annotations:
     helm.sh/hook: pre-install,pre-upgrade
 data:
@@ -48,7 +48,7 @@ metadata:
   name: {{ $authorityName }}
   namespace: {{ $namespace }}
   labels:
-    {{- include "concord.selector" . | nindent 4 }}
+    {{- include "concord.labels" . | nindent 4 }}
   annotations:
     helm.sh/hook: pre-install,pre-upgrade
 type: kubernetes.io/tls
@@ -73,7 +73,7 @@ metadata:
   name: {{ include "concord.issuedSecret" . }}
   namespace: {{ $namespace }}
   labels:
-    {{- include "concord.selector" . | nindent 4 }}
+    {{- include "concord.labels" . | nindent 4 }}
   annotations:
     helm.sh/hook: pre-install,pre-upgrade
     concord/names: {{ $allNames | quote }}

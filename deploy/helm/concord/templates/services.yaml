@@ -1,4 +1,5 @@
-# For the members only. It includes pods that are not ready, because members must find each other to become ready.
+{{- if include "concord.enabled" . -}}
+# Gives each pod a name. It includes pods that are not ready, because members must find each other to become ready.
 apiVersion: v1
 kind: Service
 metadata:
@@ -6,6 +7,10 @@ metadata:
   namespace: {{ .Release.Namespace }}
   labels:
     {{- include "concord.labels" . | nindent 4 }}
+  {{- with include "concord.dependency" . }}
+  annotations:
+    concord/dependency: {{ . | quote }}
+  {{- end }}
 spec:
   clusterIP: None
   publishNotReadyAddresses: true
@@ -15,6 +20,10 @@ spec:
     - name: cluster
       port: 7800
       targetPort: cluster
+    # Clients use the names of the pods, and a service mesh routes only the listed ports.
+    - name: https
+      port: 9443
+      targetPort: https
 ---
 # For clients. It includes only pods that are ready.
 apiVersion: v1
@@ -40,3 +49,4 @@ spec:
     - name: https
       port: 9443
       targetPort: https
+{{- end }}

@@ -1,3 +1,4 @@
+{{- if include "concord.enabled" . -}}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -25,17 +26,9 @@ spec:
       {{- include "concord.selector" . | nindent 6 }}
   template:
     metadata:
-      labels:
-        {{- include "concord.labels" . | nindent 8 }}
-        {{- with .Values.podLabels }}
-        {{- toYaml . | nindent 8 }}
-        {{- end }}
-      {{- with .Values.podAnnotations }}
-      annotations:
-        {{- toYaml . | nindent 8 }}
-      {{- end }}
+      {{- include "concord.podMetadata" (list . "concord.selector" .Values) | nindent 6 }}
     spec:
-      automountServiceAccountToken: false
+      {{- include "concord.podAccount" . | nindent 6 }}
       enableServiceLinks: false
       terminationGracePeriodSeconds: {{ .Values.terminationGracePeriodSeconds }}
       securityContext:
@@ -262,3 +255,4 @@ spec:
         resources:
           requests:
             storage: {{ .Values.storage.size }}
+{{- end }}

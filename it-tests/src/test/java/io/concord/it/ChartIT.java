@@ -170,6 +170,27 @@ class ChartIT {
                 .doesNotContain("kind: Secret");
     }
 
+    @Test
+    void a_single_server_that_is_not_ready_does_not_block_a_drain() throws IOException {
+        shell.run(page.block("One server", 0));
+        patiently().until(() -> kubernetes.objects("pods").containsKey("Pod/concord-0"));
+        kubernetes.kubectl("patch", "pod", "concord-0", "--subresource=status", "--patch=status: {phase: Running}");
+
+        assertThat(kubernetes.evict("concord-0")).contains("Success");
+    }
+
+    @Test
+    void an_upgrade_of_the_released_chart_with_its_values_does_not_change_the_stateful_set() throws IOException {
+        new Charts(root, shell).unpackRelease("released");
+        shell.run(install.replace("deploy/helm/concord", "./released"));
+        var before = kubernetes.kubectl("get", "statefulsets", "--output=jsonpath={.items[*].spec}");
+
+        shell.run(UPGRADE.replace("--reset-then-reuse-values", "--reuse-values"));
+
+        assertThat(kubernetes.kubectl("get", "statefulsets", "--output=jsonpath={.items[*].spec}"))
+                .isEqualTo(before);
+    }
+
     /** Installs the chart, and does the work of its Job. */
     private void found() throws IOException {
         shell.run(install);

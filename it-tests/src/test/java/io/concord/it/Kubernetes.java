@@ -74,6 +74,13 @@ final class Kubernetes {
         return "--filename=" + Files.writeString(Files.createTempFile(machine.directory(), "manifest", ".yaml"), yaml);
     }
 
+    /** Evicts a pod as a drain does, and returns the answer. Fails if a PodDisruptionBudget forbids it. */
+    String evict(String pod) throws IOException {
+        var eviction = Map.of("apiVersion", "policy/v1", "kind", "Eviction", "metadata", Map.of("name", pod));
+        var path = "/api/v1/namespaces/" + NAMESPACE + "/pods/" + pod + "/eviction";
+        return kubectl("create", "--raw=" + path, manifest(JSON.writeValueAsString(eviction)));
+    }
+
     void deleteNamespace() throws IOException {
         kubectl("delete", "namespace", NAMESPACE, "--ignore-not-found");
     }

@@ -50,6 +50,7 @@ class KubernetesRunbookIT {
     @BeforeEach
     void delete_the_namespace() throws IOException {
         kubernetes.deleteNamespace();
+        shell.run("rm -f admin-token shop.token");
     }
 
     @AfterAll
@@ -70,8 +71,8 @@ class KubernetesRunbookIT {
         changeMembers();
         upgrade();
         reinstall();
-        loseAllVolumes();
-        createAgain();
+        loseVolumes("concord-0", "concord-1", "concord-2");
+        createAgain(3);
     }
 
     @Test
@@ -88,6 +89,104 @@ class KubernetesRunbookIT {
         shell.in(keys).run(secrets.block("Your own Secrets", 1));
 
         assertThat(shell.in(keys).run("bin/concord members")).contains("concord-0", "concord-1", "concord-2");
+    }
+
+    @Test
+    void a_release_of_the_older_chart_and_server_is_upgraded_under_load() throws IOException {
+        buildReleasedImage();
+        new Charts(root, shell).unpackRelease("released");
+        install(page.block("Install", 0).get(0).replace("deploy/helm/concord", "./released")
+                + " --set image.tag=released");
+
+        try (var writes = new PodWrites(podman.machine())) {
+            shell.run(page.block("Upgrade, and restart", 0));
+
+            assertStored(writes.finish());
+        }
+        assertThat(podman.inspect("concord-0", ".ImageName")).endsWith(":0.2.0");
+        awaitVoters(3);
+    }
+
+    @Test
+    void one_server_survives_a_drain_and_grows_to_three_under_load() throws IOException {
+        install(page.block("One server", 0).get(0));
+        var evicted = firstPod();
+        kubernetes.evict("concord-0");
+        patiently().until(() -> !List.of("", evicted).contains(firstPod()));
+        kubernetes.kubectl("wait", "--for=condition=ready", "pod/concord-0", "--timeout=5m");
+        var restarted = firstPod();
+
+        try (var writes = new PodWrites(podman.machine())) {
+            shell.run(page.block("One server", 1));
+            awaitVoters(3);
+
+            assertStored(writes.finish());
+        }
+        assertThat(firstPod()).isEqualTo(restarted);
+        assertThat(kubernetes.objects("poddisruptionbudgets")).hasSize(1);
+    }
+
+    @Test
+    void one_server_that_lost_its_volume_waits_until_the_cluster_is_created_again() throws IOException {
+        install(page.block("One server", 0).get(0));
+
+        loseVolumes("concord-0");
+        createAgain(1);
+    }
+
+    @Test
+    void the_chart_is_added_to_the_release_of_an_application() throws IOException {
+        var charts = new Charts(root, shell);
+        charts.createShop();
+        charts.deployShop();
+        charts.addDependency();
+
+        followNotes(charts.deployShop());
+
+        shell.run("bin/concord put greeting hello --token-file shop.token --timeout 1m");
+        assertThat(kubernetes.objects("configmaps")).doesNotContainKey("ConfigMap/shop-concord-founding");
+    }
+
+    private void install(String command) throws IOException {
+        shell.run(command);
+        shell.run(page.block("Install", 1));
+        shell.run(page.block("Connect an application"));
+        assertPrivateTokens();
+    }
+
+    private void followNotes(String notes) throws IOException {
+        shell.run(notes.lines()
+                .filter(line -> line.contains("kubectl ") && !line.contains(" delete pod "))
+                .toList());
+        assertPrivateTokens();
+    }
+
+    private void assertPrivateTokens() throws IOException {
+        assertThat(shell.run("stat --format=%a admin-token shop.token").lines()).containsOnly("600");
+    }
+
+    private void assertStored(List<String> keys) throws IOException {
+        assertThat(shell.run("bin/concord list --prefix load/ --output json --timeout 1m")
+                        .lines())
+                .map(line -> Client.json(line).getString("key"))
+                .containsExactlyInAnyOrderElementsOf(keys);
+    }
+
+    /** Returns the uid of the first pod; empty while there is none. */
+    private String firstPod() throws IOException {
+        return kubernetes.kubectl("get", "pod/concord-0", "--ignore-not-found", "--output=jsonpath={.metadata.uid}");
+    }
+
+    /** Puts the code of the released server into a copy of the image. */
+    private void buildReleasedImage() throws IOException {
+        var context = root.resolve("released-image");
+        Files.createDirectories(context.resolve("servers/concord/apps"));
+        Files.createDirectories(context.resolve("servers/concord/gate"));
+        ServerRelease.built(Charts.RELEASE).installIn(context);
+        Files.writeString(
+                context.resolve("Containerfile"),
+                "FROM " + Podman.IMAGE + "\nCOPY --chmod=755 servers /opt/ol/wlp/usr/servers\n");
+        podman.run("build", "--pull=never", "--tag=registry.example/concord:released", context.toString());
     }
 
     private void installAfterWrongImage() throws IOException {
@@ -160,27 +259,24 @@ class KubernetesRunbookIT {
                 .isEqualTo("hello");
     }
 
-    private void loseAllVolumes() throws IOException {
+    private void loseVolumes(String... members) throws IOException {
         kubernetes.kubectl("delete", "persistentvolumeclaims", "--all", "--wait=false");
         kubernetes.kubectl("delete", "pods", "--all");
 
-        for (var pod : List.of("concord-0", "concord-1", "concord-2")) {
+        for (var pod : members) {
             patiently()
                     .untilAsserted(() -> assertThat(podman.logs(pod)).contains("joins cluster concord as a learner"));
         }
     }
 
     /** Gets the tokens with the commands of the chart's notes. */
-    private void createAgain() throws IOException {
+    private void createAgain(int voters) throws IOException {
         shell.run(page.block("Create the cluster again"));
         kubernetes.kubectl("delete", "secret", "concord-client");
 
-        shell.run(shell.run("helm get notes concord --namespace concord")
-                .lines()
-                .filter(line -> line.contains("kubectl ") && !line.contains(" delete pod "))
-                .toList());
+        followNotes(shell.run("helm get notes concord --namespace concord"));
 
-        awaitVoters(3);
+        awaitVoters(voters);
         assertThat(shell.tryOut("bin/concord get greeting --token-file shop.token --timeout 1m")
                         .exitCode())
                 .isEqualTo(7);
