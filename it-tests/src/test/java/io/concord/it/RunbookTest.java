@@ -81,6 +81,7 @@ class RunbookTest {
                     Map.ofEntries(
                             Map.entry("Install", KubernetesRunbookIT.class),
                             Map.entry("Connect an application", KubernetesRunbookIT.class),
+                            Map.entry("One server", KubernetesRunbookIT.class),
                             Map.entry("Founding", KubernetesRunbookIT.class),
                             Map.entry("Check the cluster", KubernetesRunbookIT.class),
                             Map.entry("Replace a disk", KubernetesRunbookIT.class),
@@ -91,6 +92,8 @@ class RunbookTest {
                             Map.entry("Nightly backups", KubernetesRunbookIT.class),
                             Map.entry("Uninstall", KubernetesRunbookIT.class),
                             Map.entry("Enlarge a disk", ChartIT.class))),
+            Map.entry(
+                    "docs/operations/kubernetes-dependency.md", Map.of("Add the dependency", ChartDependencyIT.class)),
             Map.entry(
                     "docs/operations/kubernetes-secrets.md",
                     Map.of(
