@@ -22,7 +22,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.cache.Cache;
 import org.springframework.cache.interceptor.SimpleKey;
@@ -32,7 +32,7 @@ import org.springframework.cache.interceptor.SimpleKey;
 @OnEmbeddedHost
 class LocalKeysUpgradeIT {
     @ParameterizedTest
-    @ValueSource(strings = {ServerRelease.LAST, ServerRelease.LEVEL_4})
+    @ValueSource(strings = {ServerRelease.LAST, ServerRelease.LEVEL_5, ServerRelease.LEVEL_4})
     void old_and_new_clients_evict_each_others_keys(String release, Host host) throws IOException {
         // A cache that the client of level 4 has used sends no notices for a minute.
         var cache = "local-keys-" + release;
@@ -52,9 +52,14 @@ class LocalKeysUpgradeIT {
     }
 
     @ParameterizedTest
-    @EnumSource
-    void old_and_new_clients_evict_each_others_entities(Values values, Host host) throws IOException {
-        try (var old = start(host, ServerRelease.lastClientClassPath(), EntityShop.class, values.name());
+    @CsvSource({
+        ServerRelease.LAST + ", SHARED",
+        ServerRelease.LAST + ", LOCAL",
+        ServerRelease.LEVEL_5 + ", SHARED",
+        ServerRelease.LEVEL_5 + ", LOCAL"
+    })
+    void old_and_new_clients_evict_each_others_entities(String release, Values values, Host host) throws IOException {
+        try (var old = start(host, ServerRelease.clientClassPath(release), EntityShop.class, values.name());
                 var current = start(host, OtherJvm.CLASS_PATH, EntityShop.class, values.name())) {
             awaitCaching(old, "0 LAZY alone");
             awaitCaching(current, "0 LAZY alone");

@@ -19,7 +19,10 @@ record ServerRelease(Path war, Path classes, Path core) {
     private static final Duration BUILD_TIMEOUT = Duration.ofMinutes(10);
 
     /** The newest release. */
-    static final String LAST = "7ade5f2c";
+    static final String LAST = "ba5cf01f";
+
+    /** The newest release of format level 5, whose local caches evict with notices. */
+    static final String LEVEL_5 = "7ade5f2c";
 
     /** The newest release of format level 4, whose local caches evict through the Raft log. */
     static final String LEVEL_4 = "9c29bd2f";
@@ -28,7 +31,7 @@ record ServerRelease(Path war, Path classes, Path core) {
     static final String LEVEL_3 = "fcd284b2";
 
     /** The releases whose client and adapter for Spring are built, too. */
-    private static final Set<String> WITH_CLIENT = Set.of(LAST, LEVEL_4, LEVEL_3);
+    private static final Set<String> WITH_CLIENT = Set.of(LAST, LEVEL_5, LEVEL_4, LEVEL_3);
 
     /** Returns the release that this build has installed. */
     static ServerRelease current() {
@@ -63,7 +66,12 @@ record ServerRelease(Path war, Path classes, Path core) {
         return Stream.concat(own, libraries).map(Path::toString).collect(Collectors.joining(File.pathSeparator));
     }
 
+    /** Returns the built sources of a commit. {@code -Dcheckout.COMMIT=} names a checkout that is already built. */
     private static Path build(String commit) throws IOException {
+        var checkout = System.getProperty("checkout." + commit);
+        if (checkout != null) {
+            return Path.of(checkout).toAbsolutePath();
+        }
         var home = Path.of("target", "releases", commit).toAbsolutePath();
         var done = home.resolve("built");
         if (!Files.exists(done)) {

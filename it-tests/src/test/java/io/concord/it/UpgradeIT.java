@@ -221,14 +221,29 @@ class UpgradeIT {
     @Timeout(value = 20, unit = TimeUnit.MINUTES)
     void local_caches_of_both_releases_work_while_members_leave_the_last_release_go_back_and_leave_it_for_good()
             throws Exception {
-        start(ServerRelease.built(ServerRelease.LAST));
+        upgradeBesideDirectCaches(ServerRelease.LAST);
+    }
+
+    @Test
+    @Timeout(value = 20, unit = TimeUnit.MINUTES)
+    void local_caches_of_both_releases_work_while_members_leave_level_5_go_back_and_leave_it_for_good()
+            throws Exception {
+        upgradeBesideDirectCaches(ServerRelease.LEVEL_5);
+    }
+
+    private void upgradeBesideDirectCaches(String release) throws Exception {
+        start(ServerRelease.built(release));
         try (var database = new Postgres();
                 var rows = new VersionClients(Host.of(cluster), RowsApplication.class, "upgrade-direct-calls")) {
             database.execute(RowsApplication.SCHEMA);
-            var released = ServerRelease.lastClientClassPath();
+            var released = ServerRelease.clientClassPath(release);
             rows.start(2, database.url(), "2", RowsApplication.LOCAL);
             rows.startWith(released, 3, database.url(), "3", RowsApplication.LOCAL);
-            upgradeBesideLocalCaches(ServerRelease.LAST, rows, database);
+            Map<String, String> acknowledged;
+            try (var writes = AckedWrites.start(cluster, LOAD, List.of("n1"))) {
+                upgradeBesideLocalCaches(release, rows, database);
+                acknowledged = writes.finish();
+            }
             awaitLocalHitsAndWrites(rows);
 
             // This also succeeds if both releases have the same format level.
@@ -248,8 +263,8 @@ class UpgradeIT {
             rows.finish();
 
             assertThat(rows.history().staleReads()).isEmpty();
+            assertAllMembersHave(acknowledged);
         }
-        ALL.forEach(this::assertNoOtherDigest);
     }
 
     /** Starts today's client as 0 and the release's client as 1. Then upgrades all members; one of them goes back once. */

@@ -1,0 +1,10 @@
+package io.concord.it;
+
+/** Format level 6 only raises limits, so its data has the same kinds as that of level 5. */
+@BesideSharedCluster
+class ReleasedLevel6DataIT extends ReleasedLevel5DataIT {
+    @Override
+    ReleasedData data() {
+        return new ReleasedData("ba5cf01f");
+    }
+}
