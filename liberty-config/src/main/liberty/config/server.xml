@@ -121,6 +121,10 @@
        classes. With deferServletLoad, Open Liberty would open its ports and hold requests while JAX-RS starts. -->
   <webContainer skipEncodedCharVerification="true" deferServletLoad="false"/>
 
+  <!-- Open Liberty would write plugin-cfg.xml for IBM's web server at each start, and has no switch for that. With a filter that
+       matches no service, OSGi does not activate the writer. -->
+  <pluginConfiguration locationService.target="(id=none)"/>
+
   <!-- Open Liberty opens its ports after this time, and an application that starts later finds them in use. -->
   <applicationManager startTimeout="10m" stopTimeout="30s"/>
   <applicationMonitor updateTrigger="disabled" dropinsEnabled="false"/>

@@ -84,6 +84,7 @@ public class ConcordServer {
             if (ShippedServer.isRunning()) {
                 ends.push(ConsoleEvents.show()::close);
                 warnOfDeserialization();
+                ThreadPoolStats.register(new LibertyConfiguration(context));
                 ClientPorts.requireFree(ConfigProvider.getConfig());
             }
             var certificates = NodeCertificates.start(ConfigProvider.getConfig(), read, gauges);

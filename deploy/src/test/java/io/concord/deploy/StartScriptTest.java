@@ -31,6 +31,21 @@ class StartScriptTest {
                 .contains("OPENJ9_JAVA_OPTIONS=-Xdump:none -Xdump:heap\n");
     }
 
+    @Test
+    void the_agent_of_open_liberty_runs_only_for_an_operator_who_may_need_it() throws Exception {
+        var server = directory.resolve("wlp/usr/servers/concord");
+        var dropins = Files.createDirectories(server.resolve("configDropins/overrides"));
+        Files.copy(
+                Project.DEPLOY.resolve("../liberty-config/src/main/liberty/config/server.xml"),
+                server.resolve("server.xml"));
+        var skip = "WLP_SKIP_BOOTSTRAP_AGENT";
+
+        assertThat(run(Map.of()).text()).contains(skip + "=true");
+        assertThat(run(Map.of(skip, "")).text()).contains(skip + "=\n");
+        Files.writeString(dropins.resolve("own.xml"), "<server><monitor filter='REST'/></server>");
+        assertThat(run(Map.of()).text()).doesNotContain(skip);
+    }
+
     /** A dump or another process of the same user could show it. */
     @Test
     void a_password_in_a_file_does_not_get_into_the_environment_of_the_server() throws Exception {

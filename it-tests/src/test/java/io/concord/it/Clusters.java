@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.concord.cli.dev.cluster.LaunchOptions;
 import io.concord.cli.dev.cluster.LocalCluster;
+import io.concord.cli.dev.keys.SigningKey;
 import io.concord.cli.dev.keys.TokenGroup;
 import io.concord.cli.dev.layout.ClusterLayout;
 import io.concord.cli.dev.layout.FreePorts;
@@ -50,8 +51,14 @@ public final class Clusters {
     static LocalCluster of(int nodes, String name, LaunchOptions options) {
         var cluster = new LocalCluster(
                 new ClusterLayout(name, new FreePorts().nodes(nodes), emptied(name), libertyHome()), options);
-        FirstStart.share(cluster);
+        // All clusters have one key for their tokens, because creating a key takes a second.
+        signingKey().save(cluster.layout().directory().resolve("keys"));
         return cluster;
+    }
+
+    private static synchronized SigningKey signingKey() {
+        return SigningKey.inDirectory(
+                Path.of("target", "clusters", "signing-key").toAbsolutePath());
     }
 
     /** Waits until all given nodes report the same leader, and returns its id. */

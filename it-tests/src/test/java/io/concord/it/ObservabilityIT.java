@@ -115,6 +115,17 @@ class ObservabilityIT {
                 .anyMatch(line -> line.startsWith("concord_watch_cuts_total{") && line.contains("reason=\"slow\""));
     }
 
+    @Test
+    void the_thread_pool_has_its_gauges_without_the_agent_of_open_liberty() throws IOException {
+        var metrics = Client.text(reader("n1").send("GET", "/metrics", null));
+
+        var labelsAndValue = "\\{mp_scope=\"vendor\",pool=\"Default_Executor\",?} [1-9]";
+        assertThat(metrics)
+                .containsPattern("threadpool_size" + labelsAndValue)
+                .containsPattern("threadpool_activeThreads" + labelsAndValue)
+                .doesNotContain("REST_request", "http_server_request");
+    }
+
     private Client reader(String id) {
         return SharedCluster.client(cluster, id, TokenGroup.READER);
     }

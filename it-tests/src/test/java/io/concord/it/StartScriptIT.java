@@ -103,6 +103,7 @@ class StartScriptIT {
                 .contains("\"message\":\"n1 is leader in term 1, leader is n1\"")
                 .doesNotContain("\"INFO\"", "\"ERROR\"", "SSL certificate created");
         assertThat(Client.text(plain(null).send("GET", "/metrics", null)))
+                .contains("threadpool_size")
                 .containsPattern("concord_store_revision\\S* 0")
                 .doesNotContainPattern(
                         "(?m)^concord_(requests|rate_limited|auth_failures|access_refusals|cache_misses)\\S* [1-9]");
@@ -114,6 +115,7 @@ class StartScriptIT {
         var audit = directory.resolve("run/concord/logs/audit.jsonl");
         await().atMost(Clusters.START_TIMEOUT).until(() -> LogFiles.text(audit).contains("deployer"));
         assertThat(LogFiles.text(audit)).doesNotContain("warm-up");
+        assertThat(directory.resolve("run/concord/logs/state/plugin-cfg.xml")).doesNotExist();
     }
 
     @Test

@@ -28,6 +28,8 @@ record NodeEnvironment(ClusterLayout layout, LaunchOptions options) {
             NodeLayout node, boolean founding, MemberCredentials credentials, Map<String, String> inherited) {
         var environment = inheritable(inherited);
         environment.putAll(settings(node, founding, credentials));
+        // The agent inspects every class, and keeps the JVM from sharing most of them.
+        environment.putIfAbsent("WLP_SKIP_BOOTSTRAP_AGENT", "true");
         addJvmArguments(environment, layout.files().node(node.id()).temporary());
         environment.putAll(options.environment());
         environment.putAll(options.nodeEnvironment().getOrDefault(node.id(), Map.of()));

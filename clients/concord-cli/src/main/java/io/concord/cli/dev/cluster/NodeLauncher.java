@@ -44,7 +44,7 @@ record NodeLauncher(ClusterLayout layout, LaunchOptions options) {
         var installation = new ServerInstallation(layout.libertyHome());
         installation.verify();
         layout.files().makeKeys();
-        PreparedStart.beside(layout.libertyHome()).fillWorkArea(files);
+        PreparedStart.beside(layout.libertyHome()).fillOutput(files);
         var environment = new NodeEnvironment(layout, options)
                 .of(node, layout.isFounding(node.id()), layout.credentials(node.id()), System.getenv());
         var command = List.of(installation.script().toString(), "run", ServerInstallation.SERVER_NAME);

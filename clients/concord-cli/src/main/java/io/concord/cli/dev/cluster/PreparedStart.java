@@ -18,27 +18,26 @@ record PreparedStart(Path directory) {
         return new PreparedStart(libertyHome.resolveSibling("prepared"));
     }
 
-    /** Returns the JVM's argument for class data sharing, quoted for a shell; empty if there is no archive for this Java. */
+    /** Returns the JVM's arguments for class data sharing, quoted for a shell; empty if there is no archive for this Java. */
     Optional<String> sharedClasses() {
         var archive = directory.resolve("classes-" + System.getProperty("java.runtime.version") + ".jsa");
+        // Java 25 logs errors about Open Liberty's options for modules, although the node starts.
         return Files.isReadable(archive)
-                ? Optional.of(ShellText.quote("-XX:SharedArchiveFile=" + archive.toAbsolutePath()))
+                ? Optional.of(ShellText.quote("-XX:SharedArchiveFile=" + archive.toAbsolutePath()) + " -Xlog:cds=off")
                 : Optional.empty();
     }
 
-    /** Gives a copy of Open Liberty's work area to a node that has none. */
-    void fillWorkArea(NodeFiles node) {
-        var from = directory.resolve("workarea");
-        var server = node.output().resolve(ServerInstallation.SERVER_NAME);
-        var to = server.resolve("workarea");
+    /** Gives a copy of Open Liberty's work area and of its own keys to a node that has no output directory. */
+    void fillOutput(NodeFiles node) {
+        var from = directory.resolve("output");
+        var to = node.output();
         if (!Files.isReadable(from) || Files.exists(to)) {
             return;
         }
         PrivateFiles.createDirectories(node.temporary());
-        PrivateFiles.createDirectories(server);
         try (var files = Files.walk(from)) {
-            // Renamed at the end, so that an interrupted copy leaves no incomplete work area.
-            var copy = Files.createTempDirectory(node.temporary(), "workarea");
+            // Renamed at the end, so that an interrupted copy leaves no incomplete directory.
+            var copy = Files.createTempDirectory(node.temporary(), "output");
             for (var file : files.skip(1).toList()) {
                 Files.copy(file, copy.resolve(from.relativize(file)), StandardCopyOption.COPY_ATTRIBUTES);
             }

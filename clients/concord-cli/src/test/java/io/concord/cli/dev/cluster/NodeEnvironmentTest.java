@@ -28,6 +28,7 @@ class NodeEnvironmentTest {
                 .containsOnly(
                         Map.entry("JAVA_HOME", System.getProperty("java.home")),
                         Map.entry("WLP_OUTPUT_DIR", "/srv/concord/nodes/n2/output"),
+                        Map.entry("WLP_SKIP_BOOTSTRAP_AGENT", "true"),
                         Map.entry("LOG_DIR", "/srv/concord/nodes/n2/logs"),
                         Map.entry("JVM_ARGS", "-Djava.io.tmpdir=/srv/concord/nodes/n2/temporary"),
                         Map.entry("CONCORD_HTTP_HOST", "127.0.0.1"),

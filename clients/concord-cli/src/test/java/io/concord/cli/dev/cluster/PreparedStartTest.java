@@ -15,14 +15,14 @@ class PreparedStartTest {
 
     @Test
     void a_new_node_gets_the_work_area_and_an_old_one_keeps_its_own() throws IOException {
-        var cache = Files.createDirectories(home.resolve("prepared/workarea/platform"))
+        var cache = Files.createDirectories(home.resolve("prepared/output/concord/workarea/platform"))
                 .resolve("feature.cache");
         var node = new NodeFiles(home.resolve("n1"));
         Files.writeString(cache, "first");
 
-        prepared().fillWorkArea(node);
+        prepared().fillOutput(node);
         Files.writeString(cache, "second");
-        prepared().fillWorkArea(node);
+        prepared().fillOutput(node);
 
         assertThat(node.output().resolve("concord/workarea/platform/feature.cache"))
                 .hasContent("first");
@@ -30,7 +30,7 @@ class PreparedStartTest {
 
     @Test
     void an_installation_without_prepared_files_changes_nothing() {
-        prepared().fillWorkArea(new NodeFiles(home.resolve("n1")));
+        prepared().fillOutput(new NodeFiles(home.resolve("n1")));
 
         assertThat(home).isEmptyDirectory();
         assertThat(prepared().sharedClasses()).isEmpty();
