@@ -243,18 +243,14 @@ final class CacheFacade
                 && !TransactionalCall.hasPrivateState(call)
                 && !hasSessionLoads();
         var loaded = needsNoWait
-                ? cache.loads().loadAlone(call, values.slot(key, steps(), call), () -> timed(loader))
+                ? cache.loads()
+                        .loadAlone(
+                                call,
+                                values.slot(key, steps(), call),
+                                loader,
+                                entries().activity())
                 : null;
         return loaded != null ? loaded : awaitLoad(key, loader);
-    }
-
-    private Object timed(Supplier<Object> loader) {
-        long since = System.nanoTime();
-        try {
-            return loader.get();
-        } finally {
-            countLoad(since);
-        }
     }
 
     private Object awaitLoad(Object key, Supplier<Object> loader) {

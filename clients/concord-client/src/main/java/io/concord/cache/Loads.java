@@ -3,6 +3,7 @@ package io.concord.cache;
 import io.concord.cache.RunningLoads.Load;
 import io.concord.cache.RunningLoads.Loaded;
 import io.concord.cache.operation.Pipeline;
+import io.concord.cache.statistics.CacheActivity;
 import io.concord.cache.store.Backend;
 import io.concord.cache.store.Backend.EntrySlot;
 import io.concord.cache.store.Backend.LoadOwner;
@@ -69,29 +70,38 @@ final class Loads {
     }
 
     /**
-     * Loads a local value on this thread. That saves the stages of {@link #get}, which take most of its time.
-     * Returns null if another caller loads the key, or has just loaded it.
+     * Loads a local value on this thread. That saves the stages of {@link #get}, which take most of its time. The way has few lambdas,
+     * because the compiler stops inlining them at this depth. Returns null if another caller loads the key, or has just loaded it.
      */
-    @Nullable Object loadAlone(CallContext context, EntrySlot slot, Supplier<Object> loader) {
+    @Nullable Object loadAlone(CallContext context, EntrySlot slot, Supplier<Object> loader, CacheActivity activity) {
         var origin = TransactionalCall.fixed(state, context);
         var load = running.new Load(origin);
         load.thread = Thread.currentThread();
         var identity = slot.identity();
-        if (running.byKey.computeIfAbsent(identity, free -> slot.isInMemory() ? null : load) != load) {
+        if (running.byKey.putIfAbsent(identity, load) != null) {
             return null;
         }
         Object value;
         try {
-            value = loader.get();
-            origin.awaitedFill(slot, value, load.missStamp);
+            value = slot.isInMemory() ? null : counted(loader, load, activity);
+            if (value != null) {
+                origin.fillLocally(slot, value, load.missStamp);
+            }
         } catch (Throwable e) {
             load.end(identity).completeExceptionally(e);
             throw e;
-        } finally {
-            store.count(false, load.beganNanos);
         }
         load.end(identity).complete(new Loaded(value, load.beganAt));
         return value;
+    }
+
+    private Object counted(Supplier<Object> loader, Load load, CacheActivity activity) {
+        try {
+            return loader.get();
+        } finally {
+            activity.loaded(load.beganNanos);
+            store.count(false, load.beganNanos);
+        }
     }
 
     /** Reads or loads several values. Call this on the caller's thread. */

@@ -20,6 +20,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -43,7 +44,11 @@ public record TransactionalCall(
     /** Returns a call that keeps this thread's transaction and session on any thread. */
     static TransactionalCall fixed(WriteOrder cache, CallContext call) {
         var session = DatabaseSession.Source.of(call).session();
-        return new TransactionalCall(cache, new CallContext.Fixed(call, call.transaction()), false, () -> session);
+        return new TransactionalCall(
+                cache,
+                new CallContext.Fixed(call, call.transaction()),
+                false,
+                session == null ? () -> null : () -> session);
     }
 
     /** Returns whether the call's transaction may know better than the cache, so that a read must use a slot. */
@@ -111,6 +116,25 @@ public record TransactionalCall(
     public CompletionStage<FillResult> fill(EntrySlot slot, Object value, long stamp) {
         var fill = awaitedFill(slot, value, stamp);
         return cache.detach(fill, stamp) ? CompletableFuture.completedFuture(FillResult.NOTHING) : fill;
+    }
+
+    /** Like {@link #awaitedFill}, for a local value. A call without a transaction and a session takes a shorter way. */
+    void fillLocally(EntrySlot slot, Object value, long stamp) {
+        if (call.transaction() != null
+                || call.oldestData().isPresent()
+                || call.isRollbackOnly()
+                || cache.policy.isOffline()) {
+            awaitedFill(slot, value, stamp);
+            return;
+        }
+        try {
+            cache.filling(
+                    slot.scope(),
+                    slot.fill(value, cache.policy.tags(slot.key(), value), stamp, false)
+                            .toCompletableFuture());
+        } catch (RuntimeException e) {
+            cache.filling(slot.scope(), CompletableFuture.failedFuture(new CompletionException(Failures.cause(e))));
+        }
     }
 
     /** The value of a key that has changed during the transaction or session is stored only for them. */

@@ -163,7 +163,11 @@ public final class WriteOrder implements OwnWrites {
 
     /** Runs the write of a loaded value. Its failure goes only to the policy. */
     CompletionStage<FillResult> fill(Scope entry, Supplier<CompletionStage<FillResult>> write) {
-        var started = Stages.of(write);
+        return filling(entry, Stages.of(write));
+    }
+
+    /** Like {@link #fill}, for a write that has started. */
+    CompletionStage<FillResult> filling(Scope entry, CompletableFuture<FillResult> started) {
         if (started.isDone() && !started.isCompletedExceptionally() && unstored.isEmpty()) {
             return started;
         }

@@ -274,7 +274,7 @@ public final class LocalBackend implements Backend, NoticeSource {
      */
     long weigh(Object key, Object value, long extraBytes, Supplier<OptionalLong> ofApplication) {
         long max = weightMax;
-        if (max == Long.MAX_VALUE) {
+        if (!limitsWeight()) {
             return 0;
         }
         long weight = ofApplication
@@ -288,6 +288,10 @@ public final class LocalBackend implements Backend, NoticeSource {
             cache.warnOnce("does not keep some values", "each weighs more than its max-size of " + max);
         }
         return weight;
+    }
+
+    boolean limitsWeight() {
+        return weightMax != Long.MAX_VALUE;
     }
 
     private void warnOfUnknownSize(Class<?> type) {

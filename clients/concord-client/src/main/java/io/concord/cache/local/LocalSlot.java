@@ -44,6 +44,8 @@ public record LocalSlot(
         Supplier<Optional<ValueStore>> replacement)
         implements EntrySlot {
     private static final CallContext ANY_TYPE = new CallContext() {};
+    private static final CompletableFuture<FillResult> STORED =
+            CompletableFuture.completedFuture(new FillResult(true, null));
     private static final long BYTES_OF_NAME = 120;
     private static final long BYTES_OF_TAG = 160;
 
@@ -135,14 +137,14 @@ public record LocalSlot(
 
     @Override
     public CompletionStage<FillResult> fill(Object value, Set<String> tags, long stamp, boolean replacing) {
-        var other = replaced();
+        var other = replacement.get();
         if (other.isPresent()) {
-            return other.get().fill(value, tags, stamp, replacing);
+            return other.get().slot(key, caller, ANY_TYPE).fill(value, tags, stamp, replacing);
         }
         var weighed = weighed(value, tags);
         if (!replacing) {
             entries.stateWatch.loaded(named.name(), weighed, stamp);
-            return CompletableFuture.completedFuture(new FillResult(keepLoaded(weighed, stamp), null));
+            return keepLoaded(weighed, stamp) ? STORED : CompletableFuture.completedFuture(FillResult.NOTHING);
         }
         var own = new PutValue(digested(weighed));
         return evict(own.value, stamp, new VersionStamps(), own::storeEarly)
@@ -157,15 +159,18 @@ public record LocalSlot(
     }
 
     private WeighedValue weighed(Object value, Set<String> tags) {
-        var plain = DerivedValue.plain(value);
+        long weight = entries.limitsWeight() ? weigh(DerivedValue.plain(value), tags) : 0;
+        return new WeighedValue(value, tags.isEmpty() ? Tags.NONE : Tags.of(tags), weight, NO_DIGEST);
+    }
+
+    private long weigh(Object value, Set<String> tags) {
         long ofName =
                 named.isImmutable() ? 0 : BYTES_OF_NAME + named.name().text().length();
-        long weight = entries.weigh(
+        return entries.weigh(
                 key,
-                plain,
+                value,
                 ofName + BYTES_OF_TAG * tags.size(),
-                () -> state.policy().weight(key, plain));
-        return new WeighedValue(value, tags.isEmpty() ? Tags.NONE : Tags.of(tags), weight, NO_DIGEST);
+                () -> state.policy().weight(key, value));
     }
 
     private WeighedValue digested(WeighedValue value) {

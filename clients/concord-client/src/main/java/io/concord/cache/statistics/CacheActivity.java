@@ -48,7 +48,9 @@ public final class CacheActivity {
     }
 
     public void add(Count count, long number) {
-        adder(count).add(number);
+        if (number != 0) {
+            adder(count).add(number);
+        }
     }
 
     /** Adds the counter of another class to the totals. */

@@ -46,6 +46,10 @@ public final class LocalParts<K, V> {
     final DirectMisses misses = new DirectMisses();
     final KeyLocks locks;
     private final WriteOrder state;
+
+    /** Until the first put, a read needs no {@linkplain #monitorOf monitor}. */
+    volatile boolean hasPuts;
+
     private final Object[] stripes = Stream.generate(Object::new).limit(STRIPES).toArray();
 
     /** The steps of {@code background} must run on the threads of the manager. */

@@ -11,10 +11,9 @@ import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.cache.Cache;
 import org.jspecify.annotations.Nullable;
@@ -79,31 +78,49 @@ public final class LocalReads<K, V> {
     }
 
     private @Nullable Object afterPut(K key) {
+        if (!cache.hasPuts) {
+            return null;
+        }
         synchronized (cache.monitorOf(key)) {
             return hits.find(key);
         }
     }
 
     private @Nullable V readThrough(K key) {
-        var hasLoaded = new AtomicBoolean();
+        var load = new Load(key);
         var value = afterPut(key);
         try {
-            value = value != null
-                    ? value
-                    : cache.results.get(key, () -> {
-                        hasLoaded.set(true);
-                        return Optional.ofNullable(loader.loadUntimed(key)).orElseThrow(NoValue::new);
-                    });
+            value = value != null ? value : cache.results.get(key, load);
         } catch (NoValue e) {
             statistics.missOfAdapter();
             return null;
         }
-        if (!hasLoaded.get()) {
+        if (!load.hasRun) {
             return hit(key, value);
         }
         statistics.missOfAdapter();
         cache.expiry.loaded(key, value);
         return cache.typed(value);
+    }
+
+    /** Runs on the caller's thread, unless another caller's load brings the value. */
+    private final class Load implements Supplier<Object> {
+        private final K key;
+        private boolean hasRun;
+
+        Load(K key) {
+            this.key = key;
+        }
+
+        @Override
+        public Object get() {
+            hasRun = true;
+            var value = loader.loadUntimed(key);
+            if (value == null) {
+                throw new NoValue();
+            }
+            return value;
+        }
     }
 
     public Map<K, V> getAll(Set<? extends K> keys) {

@@ -249,6 +249,7 @@ public record LocalWrites<K, V>(LocalParts<K, V> cache) {
     private CompletionStage<?> change(K key, V value, long stamp) {
         // With evictable=false, a direct put would ignore its stamp.
         var puts = cache.results.keepsEntries() ? cache.results : cache.results.forDirectPuts();
+        cache.hasPuts = true;
         synchronized (cache.monitorOf(key)) {
             return stamp == UNCHECKED ? puts.put(key, value, Set.of()) : puts.fillOrEvict(key, value, stamp);
         }

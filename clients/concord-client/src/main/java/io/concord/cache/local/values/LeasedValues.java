@@ -17,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -118,13 +119,17 @@ public final class LeasedValues implements NearCacheStatistics {
 
     /** Stores an entry, unless it was invalidated after its stamp. */
     public boolean keep(LocalEntry entry, boolean replacing, long nowNanos) {
-        return values.put(
-                entry,
-                nowNanos,
-                existing -> (existing == null
-                                || existing.hasBegunRefresh()
-                                || (replacing && existing.stamp() <= entry.stamp()))
-                        && (!refuses(entry.fingerprints(), entry.stamp(), entry.digest()) || !refusesOvertaken));
+        return values.put(entry, nowNanos, new Admission(this, entry, replacing));
+    }
+
+    // Justification: a miss is so deep in its calls that the compiler would not inline the creation of a lambda.
+    private record Admission(LeasedValues cache, LocalEntry entry, boolean replacing)
+            implements Predicate<@Nullable LocalEntry> {
+        @Override
+        public boolean test(@Nullable LocalEntry existing) {
+            return (existing == null || existing.hasBegunRefresh() || (replacing && existing.stamp() <= entry.stamp()))
+                    && (!cache.refuses(entry.fingerprints(), entry.stamp(), entry.digest()) || !cache.refusesOvertaken);
+        }
     }
 
     /** Returns whether a load with this stamp may be old. */
