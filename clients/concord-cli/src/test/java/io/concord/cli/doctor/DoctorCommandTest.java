@@ -64,7 +64,7 @@ class DoctorCommandTest {
 
         assertThat(code).as(out + "" + err).isZero();
         assertThat(out.toString().lines().map(line -> line.split(" +", -1)[0]))
-                .hasSize(EnumSet.complementOf(EnumSet.of(Check.PROTECTION, Check.NAMESPACE))
+                .hasSize(EnumSet.complementOf(EnumSet.of(Check.PROTECTION, Check.NAMESPACE, Check.TOKEN))
                                 .size()
                         + 3)
                 .startsWith("RESULT", "ok")
