@@ -29,6 +29,9 @@ public final class ChangedKeys {
     private volatile Set<Long> foreign = Set.of();
     private volatile long all;
 
+    /** Most loads end before the next invalidation, and then need no lock of a stripe. */
+    private volatile long newestOfAnyKey;
+
     /** Only the writer uses it. */
     private boolean isOwnPut;
 
@@ -159,7 +162,7 @@ public final class ChangedKeys {
     public boolean isChangedSince(int fingerprint, long since, long digest) {
         return isAnnounced(foreign, fingerprint)
                 || isAnnounced(own.keySet(), fingerprint)
-                || last(fingerprint).newestUnlike(digest) > since
+                || (newestOfAnyKey > since && last(fingerprint).newestUnlike(digest) > since)
                 || all > since;
     }
 
@@ -199,6 +202,7 @@ public final class ChangedKeys {
             stripe = new Stripe();
             stripes.set(index, stripe);
         }
+        newestOfAnyKey = Math.max(newestOfAnyKey, stamp);
         stripe.record(new Last(fingerprint, digest, stamp, 0, isOwnPut ? 0 : stamp));
         version.incrementAndGet();
     }

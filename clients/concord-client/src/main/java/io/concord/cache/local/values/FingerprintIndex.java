@@ -35,7 +35,13 @@ final class FingerprintIndex {
         return found == null ? List.of() : List.of((LocalEntry) found);
     }
 
-    void add(int fingerprint, LocalEntry entry) {
+    void add(LocalEntry entry) {
+        for (int i = 0; i < entry.fingerprintCount(); i++) {
+            add(entry.fingerprint(i), entry);
+        }
+    }
+
+    private void add(int fingerprint, LocalEntry entry) {
         int at = find(fingerprint);
         if (slots[at] instanceof Several several) {
             several.entries.add(entry);
@@ -52,7 +58,13 @@ final class FingerprintIndex {
         }
     }
 
-    void remove(int fingerprint, LocalEntry entry) {
+    void remove(LocalEntry entry) {
+        for (int i = 0; i < entry.fingerprintCount(); i++) {
+            remove(entry.fingerprint(i), entry);
+        }
+    }
+
+    private void remove(int fingerprint, LocalEntry entry) {
         int at = find(fingerprint);
         if (slots[at] == entry
                 || (slots[at] instanceof Several several

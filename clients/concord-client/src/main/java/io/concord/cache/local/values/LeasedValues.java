@@ -128,13 +128,25 @@ public final class LeasedValues implements NearCacheStatistics {
         @Override
         public boolean test(@Nullable LocalEntry existing) {
             return (existing == null || existing.hasBegunRefresh() || (replacing && existing.stamp() <= entry.stamp()))
-                    && (!cache.refuses(entry.fingerprints(), entry.stamp(), entry.digest()) || !cache.refusesOvertaken);
+                    && (!cache.refuses(entry) || !cache.refusesOvertaken);
         }
+    }
+
+    private boolean refuses(LocalEntry entry) {
+        boolean isOld = refusesAll(entry.stamp());
+        for (int i = 0; i < entry.fingerprintCount() && !isOld; i++) {
+            isOld = changed.isChangedSince(entry.fingerprint(i), entry.stamp(), entry.digest());
+        }
+        return isOld;
+    }
+
+    private boolean refusesAll(long stamp) {
+        return isClosed || stamp < oldestLoad.get();
     }
 
     /** Returns whether a load with this stamp may be old. */
     public boolean refuses(int[] fingerprints, long stamp, long digest) {
-        return isClosed || stamp < oldestLoad.get() || isChangedSince(fingerprints, stamp, digest);
+        return refusesAll(stamp) || isChangedSince(fingerprints, stamp, digest);
     }
 
     public boolean isChangedSince(int[] fingerprints, long stamp, long digest) {

@@ -220,6 +220,14 @@ public sealed class LocalEntry extends EvictionOrder.Item {
         return allFingerprints == null ? new int[] {firstFingerprint} : allFingerprints;
     }
 
+    int fingerprintCount() {
+        return allFingerprints == null ? 1 : allFingerprints.length;
+    }
+
+    int fingerprint(int index) {
+        return allFingerprints == null ? firstFingerprint : allFingerprints[index];
+    }
+
     public int firstFingerprint() {
         return firstFingerprint;
     }

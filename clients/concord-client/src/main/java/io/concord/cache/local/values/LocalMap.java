@@ -9,7 +9,9 @@ import io.concord.jcache.api.DropReason;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +22,9 @@ import org.jspecify.annotations.Nullable;
 public final class LocalMap {
 
     private static final int EXPIRIES_PER_PUT_MAX = 64;
+
+    /** A monitor would let waiting threads spin. Then the entries move between the processors' caches, and many misses take longer. */
+    private final ReentrantLock lock = new ReentrantLock();
 
     private long entriesMax;
     private final Map<Object, LocalEntry> byKey = new ConcurrentHashMap<>();
@@ -56,21 +61,41 @@ public final class LocalMap {
         this.entriesMax = entriesMax;
     }
 
-    /** Call it before the first put. */
-    synchronized void limitWeight(long max) {
-        weightMax = max;
+    private void locked(Runnable step) {
+        lock.lock();
+        try {
+            step.run();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private <T> T locked(Supplier<T> step) {
+        lock.lock();
+        try {
+            return step.get();
+        } finally {
+            lock.unlock();
+        }
     }
 
     /** Call it before the first put. */
-    public synchronized void listen(LocalEntries.Listener own) {
-        listener = own;
+    void limitWeight(long max) {
+        locked(() -> weightMax = max);
+    }
+
+    /** Call it before the first put. */
+    public void listen(LocalEntries.Listener own) {
+        locked(() -> listener = own);
     }
 
     /** Removes all entries, and changes the limits. */
-    public synchronized void restart(long newEntriesMax, long newWeightMax) {
-        clear();
-        entriesMax = newEntriesMax;
-        weightMax = newWeightMax;
+    public void restart(long newEntriesMax, long newWeightMax) {
+        locked(() -> {
+            clear();
+            entriesMax = newEntriesMax;
+            weightMax = newWeightMax;
+        });
     }
 
     /** Counts the values beyond the heap tier against the budget of all caches. Call it before the first put. */
@@ -84,10 +109,12 @@ public final class LocalMap {
         }
     }
 
-    private synchronized void dropForBudget() {
-        if (share != null && share.isUsed()) {
-            drop(order.victim(), DropReason.SIZE);
-        }
+    private void dropForBudget() {
+        locked(() -> {
+            if (share != null && share.isUsed()) {
+                drop(order.victim(), DropReason.SIZE);
+            }
+        });
     }
 
     private void resize(long entries, long addedWeight) {
@@ -127,11 +154,11 @@ public final class LocalMap {
             spared.isSpared = false;
             return true;
         }
-        synchronized (this) {
+        locked(() -> {
             if (contains(spared)) {
                 dropForPut(spared);
             }
-        }
+        });
         return false;
     }
 
@@ -145,11 +172,16 @@ public final class LocalMap {
             // Afterwards, the new entry could be the victim. So the newest entries may exceed the budget.
             share.makeRoom();
         }
-        return store(entry, nowNanos, allowed);
+        lock.lock();
+        try {
+            return store(entry, nowNanos, allowed);
+        } finally {
+            lock.unlock();
+        }
     }
 
-    private synchronized boolean store(LocalEntry entry, long nowNanos, Predicate<@Nullable LocalEntry> allowed) {
-        removeExpired(nowNanos, EXPIRIES_PER_PUT_MAX);
+    private boolean store(LocalEntry entry, long nowNanos, Predicate<@Nullable LocalEntry> allowed) {
+        dropExpired(nowNanos, EXPIRIES_PER_PUT_MAX);
         var old = byKey.get(entry.key);
         if (entriesMax <= 0
                 || (entry.weight > weightMax && listener == null)
@@ -163,7 +195,9 @@ public final class LocalMap {
             report(entry, DropReason.SIZE);
             return true;
         }
-        entry.endNanos = entry.storedNanos + Math.min(entry.ttlNanos(), maxAgeNanos);
+        if (maxAgeNanos < entry.ttlNanos()) {
+            entry.endNanos = entry.storedNanos + maxAgeNanos;
+        }
         var replaced = byKey.put(entry.key, entry);
         if (replaced != null) {
             // The hash map keeps the first of two equal keys.
@@ -201,30 +235,36 @@ public final class LocalMap {
     }
 
     /** Returns whether this caller may refresh the entry. No other caller may do so for {@code heldNanos}. */
-    public synchronized boolean claimRefresh(LocalEntry entry, long afterNanos, long heldNanos, long nowNanos) {
-        boolean isFree = entry.isDueForRefresh(afterNanos, nowNanos) && contains(entry) && !entry.isSpared;
-        if (isFree) {
-            entry.refreshIn(heldNanos, nowNanos);
-        }
-        return isFree;
+    public boolean claimRefresh(LocalEntry entry, long afterNanos, long heldNanos, long nowNanos) {
+        return locked(() -> {
+            boolean isFree = entry.isDueForRefresh(afterNanos, nowNanos) && contains(entry) && !entry.isSpared;
+            if (isFree) {
+                entry.refreshIn(heldNanos, nowNanos);
+            }
+            return isFree;
+        });
     }
 
     /** Sets the time until the next caller may refresh the entry. */
-    public synchronized void refreshIn(LocalEntry entry, long nanos, long nowNanos) {
-        entry.refreshIn(nanos, nowNanos);
+    public void refreshIn(LocalEntry entry, long nanos, long nowNanos) {
+        locked(() -> entry.refreshIn(nanos, nowNanos));
     }
 
     /** Does nothing if the entry has left the map. */
-    public synchronized void remove(LocalEntry entry, DropReason reason) {
-        if (contains(entry)) {
-            drop(entry, reason);
-        }
+    public void remove(LocalEntry entry, DropReason reason) {
+        locked(() -> {
+            if (contains(entry)) {
+                drop(entry, reason);
+            }
+        });
     }
 
     /** Returns whether the key had an entry with this very value. */
-    synchronized boolean remove(Object key, @Nullable Object value, DropReason reason) {
-        var entry = byKey.get(key);
-        return entry != null && entry.value == value && drop(entry, reason);
+    boolean remove(Object key, @Nullable Object value, DropReason reason) {
+        return locked(() -> {
+            var entry = byKey.get(key);
+            return entry != null && entry.value == value && drop(entry, reason);
+        });
     }
 
     /** Removes the entries that have this fingerprint and a lower stamp. */
@@ -233,56 +273,62 @@ public final class LocalMap {
     }
 
     /** Like {@link #invalidate(int, long, DropReason)}, but spares the entries whose values have this digest. */
-    synchronized void invalidate(int fingerprint, long stamp, long digest, DropReason reason) {
-        dropOlder(byFingerprint.get(fingerprint), stamp, digest, reason);
+    void invalidate(int fingerprint, long stamp, long digest, DropReason reason) {
+        locked(() -> dropOlder(byFingerprint.get(fingerprint), stamp, digest, reason));
     }
 
-    synchronized long count(int fingerprint, long nowNanos) {
-        return byFingerprint.get(fingerprint).stream()
+    long count(int fingerprint, long nowNanos) {
+        return locked(() -> byFingerprint.get(fingerprint).stream()
                 .filter(entry -> entry.isLive(nowNanos))
-                .count();
+                .count());
     }
 
     /** Removes the entries that have a lower stamp. */
-    synchronized void invalidateAll(long stamp, DropReason reason) {
-        if (newestStamp >= stamp) {
-            dropOlder(List.copyOf(byKey.values()), stamp, Slot.NO_DIGEST, reason);
-            return;
-        }
-        // A writer waits for this, and single removals from a large cache would take too long.
-        if (listener == null) {
-            countDrops(reason, size);
+    void invalidateAll(long stamp, DropReason reason) {
+        locked(() -> {
+            if (newestStamp >= stamp) {
+                dropOlder(List.copyOf(byKey.values()), stamp, Slot.NO_DIGEST, reason);
+                return;
+            }
+            // A writer waits for this, and single removals from a large cache would take too long.
+            if (listener == null) {
+                countDrops(reason, size);
+                clear();
+                return;
+            }
+            var all = byKey.values().stream().filter(entry -> !entry.removed).toList();
             clear();
-            return;
-        }
-        var all = byKey.values().stream().filter(entry -> !entry.removed).toList();
-        clear();
-        all.forEach(entry -> report(entry, reason));
+            all.forEach(entry -> report(entry, reason));
+        });
     }
 
     /** Removes all entries, and counts no drops. */
-    synchronized void clear() {
-        byKey.clear();
-        byFingerprint = new FingerprintIndex();
-        byExpiry = new ExpiryQueue();
-        order.clear();
-        resize(-size, -weight);
-        newestStamp = Long.MIN_VALUE;
+    void clear() {
+        locked(() -> {
+            byKey.clear();
+            byFingerprint = new FingerprintIndex();
+            byExpiry = new ExpiryQueue();
+            order.clear();
+            resize(-size, -weight);
+            newestStamp = Long.MIN_VALUE;
+        });
     }
 
     /** Shortens the time to live of present and future entries. 0 lifts the limit for future ones. */
-    synchronized void limitAge(long nanos) {
-        long before = maxAgeNanos;
-        maxAgeNanos = nanos == 0 ? LocalEntry.NEVER_NANOS : nanos;
-        if (maxAgeNanos < before) {
-            for (var entry : byKey.values()) {
-                if (!entry.removed && maxAgeNanos < entry.ttlNanos()) {
-                    byExpiry.remove(entry);
-                    entry.endNanos = entry.storedNanos + maxAgeNanos;
-                    byExpiry.add(entry);
+    void limitAge(long nanos) {
+        locked(() -> {
+            long before = maxAgeNanos;
+            maxAgeNanos = nanos == 0 ? LocalEntry.NEVER_NANOS : nanos;
+            if (maxAgeNanos < before) {
+                for (var entry : byKey.values()) {
+                    if (!entry.removed && maxAgeNanos < entry.ttlNanos()) {
+                        byExpiry.remove(entry);
+                        entry.endNanos = entry.storedNanos + maxAgeNanos;
+                        byExpiry.add(entry);
+                    }
                 }
             }
-        }
+        });
     }
 
     /** Sets the remaining time of an entry. A later use still restarts its time to idle. */
@@ -298,18 +344,24 @@ public final class LocalMap {
         reschedule(entry, left, nowNanos);
     }
 
-    private synchronized void reschedule(LocalEntry entry, long leftNanos, long nowNanos) {
-        if (contains(entry)) {
-            byExpiry.remove(entry);
-            if (!(entry instanceof LocalEntry.Sliding)) {
-                entry.endNanos = nowNanos + Math.min(leftNanos, entry.storedNanos - nowNanos + maxAgeNanos);
+    private void reschedule(LocalEntry entry, long leftNanos, long nowNanos) {
+        locked(() -> {
+            if (contains(entry)) {
+                byExpiry.remove(entry);
+                if (!(entry instanceof LocalEntry.Sliding)) {
+                    entry.endNanos = nowNanos + Math.min(leftNanos, entry.storedNanos - nowNanos + maxAgeNanos);
+                }
+                byExpiry.add(entry);
             }
-            byExpiry.add(entry);
-        }
+        });
     }
 
     /** Frees expired values. Looks at no more than {@code limit} entries, because writes wait meanwhile. */
-    public synchronized void removeExpired(long nowNanos, int limit) {
+    public void removeExpired(long nowNanos, int limit) {
+        locked(() -> dropExpired(nowNanos, limit));
+    }
+
+    private void dropExpired(long nowNanos, int limit) {
         for (int i = 0; i < limit; i++) {
             var entry = byExpiry.firstDue(nowNanos);
             if (entry == null) {
@@ -330,14 +382,14 @@ public final class LocalMap {
     }
 
     /** Includes expired entries that have not been freed yet. */
-    synchronized long size() {
-        return size;
+    long size() {
+        return locked(() -> size);
     }
 
     // Justification: an array counts without an allocation, and the positions are never stored.
     @SuppressWarnings("EnumOrdinal")
-    synchronized long drops(DropReason reason) {
-        return drops[reason.ordinal()];
+    long drops(DropReason reason) {
+        return locked(() -> drops[reason.ordinal()]);
     }
 
     @SuppressWarnings("EnumOrdinal") // Like the method above.
@@ -394,9 +446,7 @@ public final class LocalMap {
         if (takesRoom(entry)) {
             order.add(entry);
         }
-        for (int fingerprint : entry.fingerprints()) {
-            byFingerprint.add(fingerprint, entry);
-        }
+        byFingerprint.add(entry);
         byExpiry.add(entry);
     }
 
@@ -405,9 +455,7 @@ public final class LocalMap {
         if (takesRoom(entry)) {
             order.remove(entry);
         }
-        for (int fingerprint : entry.fingerprints()) {
-            byFingerprint.remove(fingerprint, entry);
-        }
+        byFingerprint.remove(entry);
         byExpiry.remove(entry);
     }
 
