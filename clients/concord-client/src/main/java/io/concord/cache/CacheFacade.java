@@ -9,6 +9,7 @@ import io.concord.cache.internal.LocalEntries;
 import io.concord.cache.internal.LocalHits;
 import io.concord.cache.internal.MethodResults;
 import io.concord.cache.internal.Refresh;
+import io.concord.cache.local.LocalValues;
 import io.concord.cache.operation.ClusterBackend;
 import io.concord.cache.setup.CacheSetup;
 import io.concord.cache.store.Backend.EntrySlot;
@@ -231,26 +232,25 @@ final class CacheFacade
 
     @Override
     public Object get(Object key, Supplier<Object> loader) {
-        var hit = readFromMemory(key, null);
-        return hit != null ? hit : loadAfterMiss(key, loader);
+        var value =
+                values() instanceof LocalValues local ? readOrLoadAlone(local, key, loader) : readFromMemory(key, null);
+        return value != null ? value : awaitLoad(key, loader);
     }
 
-    private Object loadAfterMiss(Object key, Supplier<Object> loader) {
-        var values = values();
-        boolean needsNoWait = isLocal()
-                && state().store.isLeased()
-                && state().isApplied()
-                && !TransactionalCall.hasPrivateState(call)
-                && !hasSessionLoads();
-        var loaded = needsNoWait
-                ? cache.loads()
+    /** Returns null if the call must wait, or must ask its transaction or session. */
+    private @Nullable Object readOrLoadAlone(LocalValues values, Object key, Supplier<Object> loader) {
+        var found = TransactionalCall.hasPrivateState(call) ? null : values.find(key, ABSENT);
+        if (found != ABSENT) {
+            return found;
+        }
+        return hasSessionLoads()
+                ? null
+                : cache.loads()
                         .loadAlone(
                                 call,
-                                values.slot(key, steps(), call),
+                                values.slotToLoad(key, steps()),
                                 loader,
-                                entries().activity())
-                : null;
-        return loaded != null ? loaded : awaitLoad(key, loader);
+                                entries().activity());
     }
 
     private Object awaitLoad(Object key, Supplier<Object> loader) {

@@ -31,6 +31,7 @@ final class KeyRead {
     final EntrySlot slot;
     final Claim claim;
 
+    private final Object key;
     private final RunningLoads running;
     private final TransactionalCall origin;
     private final WriteOrder state;
@@ -63,6 +64,7 @@ final class KeyRead {
         this.state = origin.cache();
         this.store = state.store;
         this.slot = slot;
+        this.key = RunningLoads.keyOf(slot);
         this.claim = new Claim(state, slot);
         this.waiting = waiting;
         this.beganAt = running.clock.get();
@@ -70,7 +72,7 @@ final class KeyRead {
 
     /** Returns whether a loader asks for its own key. It would wait for itself. */
     boolean isRecursive() {
-        var other = running.byKey.get(slot.identity());
+        var other = running.byKey.get(key);
         return other != null && other.thread == Thread.currentThread();
     }
 
@@ -79,15 +81,15 @@ final class KeyRead {
         if (!slot.isAwaited()) {
             throw new UnavailableException("the calling thread was interrupted; nothing was loaded", null);
         }
-        var other = running.byKey.get(slot.identity());
+        var other = running.byKey.get(key);
         var wait = mayWait(owner) ? waitFor(other, owner) : null;
         if (wait != null) {
             return wait;
         }
-        var mine = running.new Load(origin);
+        var mine = running.new Load(key, origin);
         var isFirst = other == null
-                ? running.byKey.computeIfAbsent(slot.identity(), free -> isLoadedSince(owner) ? null : mine) == mine
-                : running.byKey.replace(slot.identity(), other, mine);
+                ? running.byKey.computeIfAbsent(key, free -> isLoadedSince(owner) ? null : mine) == mine
+                : running.byKey.replace(key, other, mine);
         if (isFirst) {
             return new Run(mine);
         }

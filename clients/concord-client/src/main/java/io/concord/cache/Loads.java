@@ -75,10 +75,10 @@ final class Loads {
      */
     @Nullable Object loadAlone(CallContext context, EntrySlot slot, Supplier<Object> loader, CacheActivity activity) {
         var origin = TransactionalCall.fixed(state, context);
-        var load = running.new Load(origin);
+        var key = RunningLoads.keyOf(slot);
+        var load = running.new Load(key, origin);
         load.thread = Thread.currentThread();
-        var identity = slot.identity();
-        if (running.byKey.putIfAbsent(identity, load) != null) {
+        if (running.byKey.putIfAbsent(key, load) != null) {
             return null;
         }
         Object value;
@@ -88,10 +88,10 @@ final class Loads {
                 origin.fillLocally(slot, value, load.missStamp);
             }
         } catch (Throwable e) {
-            load.end(identity).completeExceptionally(e);
+            load.end().completeExceptionally(e);
             throw e;
         }
-        load.end(identity).complete(new Loaded(value, load.beganAt));
+        load.end().complete(new Loaded(value, load.beganAt));
         return value;
     }
 
@@ -183,7 +183,7 @@ final class Loads {
         if (wanted.value == null && !isLocal) {
             state.noteUnstored(wanted.read.slot.scope());
         }
-        var result = load.end(wanted.read.slot.identity());
+        var result = load.end();
         if (failure != null || (wanted.isDone && wanted.value == null)) {
             result.completeExceptionally(failure != null ? failure : new NoValue());
         } else {
@@ -300,7 +300,7 @@ final class Loads {
             var sent = loading.thenApply(value -> read.fill(load, value));
             sent.thenCompose(kept -> kept).handle((value, failure) -> {
                 read.claim.release();
-                var result = load.end(read.slot.identity());
+                var result = load.end();
                 return failure == null ? result.complete(value) : result.completeExceptionally(failure);
             });
             return sent.handle((kept, failure) -> failure == null && alone && state.detach(kept, load.stamp))

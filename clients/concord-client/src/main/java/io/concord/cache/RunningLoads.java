@@ -1,9 +1,11 @@
 package io.concord.cache;
 
+import io.concord.cache.local.LocalSlot;
 import io.concord.cache.store.Backend;
+import io.concord.cache.store.Backend.EntrySlot;
 import io.concord.cache.store.Scope;
+import io.concord.jcache.codec.ScalarKeys;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -11,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The loads of one cache that are under way in this instance. Thread-safe. */
 final class RunningLoads {
-    /** By {@link io.concord.cache.store.Backend.EntrySlot#identity}. */
+    /** By {@link #keyOf(EntrySlot)}. */
     final Map<Object, Load> byKey = new ConcurrentHashMap<>();
 
     /** Advances when a load begins, is sent and ends. It orders these events and the beginnings of calls. */
@@ -37,12 +39,17 @@ final class RunningLoads {
 
         final long beganNanos = store.nanoTime();
         final CompletableFuture<Loaded> result = new CompletableFuture<>();
-        volatile @Nullable Thread thread;
+
+        /** The thread that runs the loader. A thread only compares it with itself, so it needs no synchronization. */
+        @Nullable Thread thread;
 
         /** Guarded by this. */
         boolean overtaken;
 
-        Load(TransactionalCall origin) {
+        private final Object key;
+
+        Load(Object key, TransactionalCall origin) {
+            this.key = key;
             stamp = origin.aged(missStamp);
             long now = clock.incrementAndGet();
             beganAt = origin.call().oldestData().isPresent() ? -1 : now;
@@ -53,9 +60,9 @@ final class RunningLoads {
         }
 
         /** Lets no further caller join. Returns the result, which the caller must complete. */
-        CompletableFuture<Loaded> end(Object identity) {
+        CompletableFuture<Loaded> end() {
             clock.incrementAndGet();
-            byKey.remove(identity, this);
+            byKey.remove(key, this);
             return result;
         }
     }
@@ -66,18 +73,29 @@ final class RunningLoads {
 
     /** Keeps the loads under way from storing their values, and later calls from joining them. */
     void overtake(Scope scope) {
-        for (var entry : scope instanceof Scope.One one ? identities(one) : byKey.keySet()) {
-            var load = byKey.remove(entry);
-            if (load != null) {
-                synchronized (load) {
-                    load.overtaken = true;
-                }
+        if (scope instanceof Scope.One one) {
+            overtakeKey(one);
+            overtakeKey(one.local());
+            overtakeKey(ScalarKeys.keyOf(one.name()));
+        } else {
+            byKey.keySet().forEach(this::overtakeKey);
+        }
+    }
+
+    private void overtakeKey(@Nullable Object key) {
+        var load = key == null ? null : byKey.remove(key);
+        if (load != null) {
+            synchronized (load) {
+                load.overtaken = true;
             }
         }
     }
 
-    private static Set<Object> identities(Scope.One scope) {
-        var local = scope.local();
-        return local == null ? Set.of(scope) : Set.of(scope, local);
+    /** Returns the slot's identity, or a scalar key itself, whose load then need not compute a name. */
+    static Object keyOf(EntrySlot slot) {
+        return slot instanceof LocalSlot local
+                        && ScalarKeys.isScalar(local.named().key())
+                ? local.named().key()
+                : slot.identity();
     }
 }

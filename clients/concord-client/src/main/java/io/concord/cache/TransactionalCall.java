@@ -128,10 +128,11 @@ public record TransactionalCall(
             return;
         }
         try {
-            cache.filling(
-                    slot.scope(),
-                    slot.fill(value, cache.policy.tags(slot.key(), value), stamp, false)
-                            .toCompletableFuture());
+            var started = slot.fill(value, cache.policy.tags(slot.key(), value), stamp, false)
+                    .toCompletableFuture();
+            if (!cache.isFinished(started)) {
+                cache.filling(slot.scope(), started);
+            }
         } catch (RuntimeException e) {
             cache.filling(slot.scope(), CompletableFuture.failedFuture(new CompletionException(Failures.cause(e))));
         }

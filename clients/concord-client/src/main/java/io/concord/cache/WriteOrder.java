@@ -168,7 +168,7 @@ public final class WriteOrder implements OwnWrites {
 
     /** Like {@link #fill}, for a write that has started. */
     CompletionStage<FillResult> filling(Scope entry, CompletableFuture<FillResult> started) {
-        if (started.isDone() && !started.isCompletedExceptionally() && unstored.isEmpty()) {
+        if (isFinished(started)) {
             return started;
         }
         var ended = track(entry, started).handle((filled, failure) -> {
@@ -183,6 +183,11 @@ public final class WriteOrder implements OwnWrites {
             return failure == null ? filled : FillResult.NOTHING;
         });
         return availability.limit(ended, FillResult.NOTHING);
+    }
+
+    /** Returns whether {@link #filling} has nothing to do. */
+    boolean isFinished(CompletableFuture<FillResult> fill) {
+        return fill.isDone() && !fill.isCompletedExceptionally() && unstored.isEmpty();
     }
 
     void noteUnstored(Scope entry) {

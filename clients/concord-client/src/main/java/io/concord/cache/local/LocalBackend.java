@@ -320,7 +320,7 @@ public final class LocalBackend implements Backend, NoticeSource {
 
     /** Other clients may evict an ambiguous key under a name that this one cannot know. {@link LocalSearch} relies on the order. */
     int[] fingerprints(LocalKeys.Named key, Tags tags) {
-        int name = key.name().fingerprint();
+        int name = key.fingerprint();
         if (tags.isEmpty() && key.isExact() && key.twin() == null) {
             return key.version() == 0 ? new int[] {name} : new int[] {name, versions.fingerprint()};
         }

@@ -143,7 +143,7 @@ public record LocalSlot(
         }
         var weighed = weighed(value, tags);
         if (!replacing) {
-            entries.stateWatch.loaded(named.name(), weighed, stamp);
+            entries.stateWatch.loaded(named, weighed, stamp);
             return keepLoaded(weighed, stamp) ? STORED : CompletableFuture.completedFuture(FillResult.NOTHING);
         }
         var own = new PutValue(digested(weighed));
@@ -154,7 +154,7 @@ public record LocalSlot(
     /** A put of an equal value has not outdated the load. Only that rare case pays for a digest. */
     private boolean keepLoaded(WeighedValue value, long stamp) {
         return entries.keep(named, value, stamp, false)
-                || (entries.cache.changed.hasOtherPut(named.name().fingerprint(), NO_DIGEST)
+                || (entries.cache.changed.hasOtherPut(named.fingerprint(), NO_DIGEST)
                         && entries.keep(named, digested(value), stamp, false));
     }
 

@@ -12,6 +12,7 @@ import io.concord.cache.store.ValueStore;
 import io.concord.core.model.Key;
 import io.concord.jcache.api.CallContext;
 import io.concord.jcache.api.LocalState;
+import io.concord.jcache.codec.LocalKeys;
 import io.concord.transport.StoreConnection;
 import java.util.List;
 import java.util.Optional;
@@ -52,6 +53,15 @@ public final class LocalValues implements ValueStore {
 
     @Override
     public @Nullable Object readFromMemory(Object key, CallContext call, @Nullable Object ifAbsent) {
+        var found = find(key, ifAbsent);
+        if (found != null && found == ifAbsent) {
+            statistics.localMiss();
+        }
+        return found;
+    }
+
+    /** Like {@link #readFromMemory}, but counts no miss. */
+    public @Nullable Object find(Object key, @Nullable Object ifAbsent) {
         return find(key, ifAbsent, Long.MAX_VALUE);
     }
 
@@ -69,7 +79,7 @@ public final class LocalValues implements ValueStore {
         var stored = hasPrefix ? entries.cluster.stored(key) : key;
         var entry = cache.find(stored, now);
         if (entry == null) {
-            return applied && ifAbsent != null ? missed(ifAbsent) : null;
+            return applied ? ifAbsent : null;
         }
         if ((!applied && !isUntouched(entry, stored, now))
                 || (refreshAfterNanos != Long.MAX_VALUE && entry.isDueForRefresh(refreshAfterNanos, now))) {
@@ -78,11 +88,6 @@ public final class LocalValues implements ValueStore {
         lifetimes.read(entry, now);
         (statistics.isEnabled() ? cache.hitsInStatistics : cache.hits).increment();
         return entry.value();
-    }
-
-    private Object missed(Object answer) {
-        statistics.localMiss();
-        return answer;
     }
 
     /** A change can end between the lookup and the test, so the entry must still be there afterwards. */
@@ -95,6 +100,14 @@ public final class LocalValues implements ValueStore {
     @Override
     public LocalSlot slot(Object key, Caller caller, CallContext call) {
         return new LocalSlot(entries, writes, key, entries.named(key), caller, false, replacement);
+    }
+
+    /** Returns a slot for a load, which seldom needs the name of its key. */
+    public LocalSlot slotToLoad(Object key, Caller caller) {
+        entries.cluster.requireOpen();
+        var scalar = hasPrefix ? null : LocalKeys.nameLater(key);
+        return new LocalSlot(
+                entries, writes, key, scalar != null ? scalar : entries.named(key), caller, false, replacement);
     }
 
     @Override

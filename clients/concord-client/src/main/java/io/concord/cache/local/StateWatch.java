@@ -8,6 +8,7 @@ import io.concord.core.model.Tags;
 import io.concord.core.operation.Invalidated.Slot;
 import io.concord.jcache.api.DerivedValue;
 import io.concord.jcache.api.ResultPolicy;
+import io.concord.jcache.codec.LocalKeys;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -115,12 +116,12 @@ public record StateWatch(LocalBackend entries) {
         }
     }
 
-    void loaded(Key name, WeighedValue value, long stamp) {
+    void loaded(LocalKeys.Named key, WeighedValue value, long stamp) {
         if (!signs().hasSource() && !isEmpty(DerivedValue.plain(value.value()))) {
             signs().foundSource();
         }
-        if (signs().isWatching() && followsPut(name, stamp)) {
-            answer(name, value);
+        if (signs().isWatching() && followsPut(key.name(), stamp)) {
+            answer(key.name(), value);
         }
     }
 

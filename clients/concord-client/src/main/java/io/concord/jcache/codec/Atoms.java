@@ -28,6 +28,9 @@ import org.jspecify.annotations.Nullable;
  * the decimal ones differ between releases of the JDK.
  */
 public final class Atoms {
+    static final char INTEGER = 'i';
+    static final char LONG = 'l';
+
     private static final int SHORT = 128;
 
     /** Limit of the digits of a number. The time to read or write a number grows with the square of its digits. */
@@ -41,8 +44,8 @@ public final class Atoms {
                     atom('z', Boolean.class, text -> text.equals("true")),
                     atom('b', Byte.class, Byte::valueOf),
                     atom('h', Short.class, Short::valueOf),
-                    atom('i', Integer.class, Integer::valueOf),
-                    atom('l', Long.class, Long::valueOf),
+                    atom(INTEGER, Integer.class, Integer::valueOf),
+                    atom(LONG, Long.class, Long::valueOf),
                     new Atom<>('f', Float.class, SHORT, Float::toHexString, Float::valueOf),
                     new Atom<>('d', Double.class, SHORT, Double::toHexString, Double::valueOf),
                     new Atom<>('c', Character.class, SHORT, Atoms::text, Atoms::character),

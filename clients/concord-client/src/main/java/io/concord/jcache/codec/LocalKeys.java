@@ -25,6 +25,7 @@ public final class LocalKeys {
      *
      * @param key a copy if the key is mutable and can be copied
      * @param hash of the key when it was named
+     * @param knownName null if the name is computed on demand
      * @param ambiguity why an equal key may have another name; null if it cannot
      * @param version a hash of the classes that another release may have changed; 0 if there are none, or the key is not exact
      * @param isIdentified whether the name reads back as an equal key
@@ -34,12 +35,20 @@ public final class LocalKeys {
     public record Named(
             Object key,
             int hash,
-            Key name,
+            @Nullable Key knownName,
             @Nullable String ambiguity,
             long version,
             boolean isIdentified,
             @Nullable Key twin,
             boolean isImmutable) {
+        public Key name() {
+            return knownName != null ? knownName : ScalarKeys.name(key);
+        }
+
+        public int fingerprint() {
+            return knownName != null ? knownName.fingerprint() : ScalarKeys.fingerprint(key);
+        }
+
         public boolean isExact() {
             return ambiguity == null;
         }
@@ -66,6 +75,11 @@ public final class LocalKeys {
         this.codec = new KeyCodec<>(Object.class, serial.allowingAll(), shapes, declared);
         this.keys = codec.ofMethods();
         this.regular = new KeyWriter(serial.allowingAll(), shapes, unused -> {}, true);
+    }
+
+    /** Leaves the name until it is needed. Returns null unless the key is one of the {@link ScalarKeys}. */
+    public static @Nullable Named nameLater(Object key) {
+        return ScalarKeys.isScalar(key) ? new Named(key, key.hashCode(), null, null, 0, true, null, true) : null;
     }
 
     public Named name(Object key) {
