@@ -13,6 +13,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.sql.Connection;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -20,6 +21,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.logging.Logger;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
@@ -61,6 +63,9 @@ class SpringBootTest {
 
     @EnableCaching
     static class CachingShop extends Shop {}
+
+    @EnableAutoConfiguration
+    static class ShopWithoutEarlyCache {}
 
     SpringBootTest() {
         var sql = new JdbcTemplate(new DriverManagerDataSource(DATABASE, "sa", ""));
@@ -210,6 +215,19 @@ class SpringBootTest {
 
             assertThat(ConcordCaffeine.localSnapshot(limited.asMap())).isEmpty();
             assertThat(ConcordCaffeine.localSnapshot(lasting.asMap())).hasSize(5);
+        }
+    }
+
+    @Test
+    void the_settings_of_a_cache_that_is_built_after_the_start_cause_no_warning() {
+        var log = Logger.getLogger("io.concord.spring.boot.JCacheSettings");
+        var warnings = new ArrayList<String>();
+        log.setFilter(line -> warnings.add(line.getMessage()));
+        try (var instance = start(ShopWithoutEarlyCache.class)) {
+            assertThat(cache(instance, "limited").get(20)).isZero();
+            assertThat(warnings).isEmpty();
+        } finally {
+            log.setFilter(null);
         }
     }
 

@@ -3,7 +3,6 @@ package io.concord.spring.boot;
 import io.concord.jcache.api.CachePatterns;
 import io.concord.jcache.api.ConcordCaches;
 import io.concord.spi.Suspendable;
-import io.concord.spring.boot.internal.cache.Managers;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
@@ -23,6 +22,10 @@ import org.springframework.core.env.Environment;
 final class JCacheSettings implements BeanPostProcessor, PriorityOrdered, SmartInitializingSingleton, Suspendable {
     private static final System.Logger LOG = System.getLogger(JCacheSettings.class.getName());
     private static final String BOOTS_MANAGER = "jCacheCacheManager";
+
+    /** With this bean, the application can build a cache at any later time. */
+    private static final String CAFFEINE_BUILDERS = "concordCaffeine";
+
     private final Environment environment;
     private final BeanFactory beans;
     private final List<ConcordCaches> configured = new CopyOnWriteArrayList<>();
@@ -69,7 +72,7 @@ final class JCacheSettings implements BeanPostProcessor, PriorityOrdered, SmartI
                     settings("spring.cache.jcache.config"),
                     "Concord is the cache manager; use concord.cache, or set spring.cache.type=jcache to read a file of Ehcache 3");
         } else if (settings(ConcordCacheProperties.PREFIX).findAny().isPresent()
-                && !beans.getBean(Managers.class).hasSpareCaches()) {
+                && !beans.containsBean(CAFFEINE_BUILDERS)) {
             warnWithoutSpringManager();
         }
     }

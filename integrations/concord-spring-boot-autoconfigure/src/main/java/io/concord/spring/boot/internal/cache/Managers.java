@@ -27,7 +27,6 @@ public class Managers implements DisposableBean, Suspendable {
     private final SingletonSupplier<ConcordCacheManager> spare;
     private final CompletableFuture<Consumer<ConcordSpringCache>> spareListener = new CompletableFuture<>();
     private volatile boolean hasSpare;
-    private volatile boolean hasSpareCaches;
 
     /** @param builder builds a manager with the starter's settings */
     public Managers(ConfigurableListableBeanFactory beans, Supplier<ConcordCacheManager> builder) {
@@ -39,10 +38,7 @@ public class Managers implements DisposableBean, Suspendable {
             // The manager then stays open until the application's beans are destroyed.
             built.setBeanFactory(beans);
             built.setBeanName(BEAN);
-            built.addCreationListener(cache -> {
-                hasSpareCaches = true;
-                spareListener.thenAccept(listener -> listener.accept(cache));
-            });
+            built.addCreationListener(cache -> spareListener.thenAccept(listener -> listener.accept(cache)));
             hasSpare = true;
             return built;
         });
@@ -89,11 +85,6 @@ public class Managers implements DisposableBean, Suspendable {
     /** Sets the one listener for the earlier and later caches that the application builds with a manager that is no bean. */
     public void listenToSpare(Consumer<ConcordSpringCache> listener) {
         spareListener.complete(listener);
-    }
-
-    /** Returns whether the application has built a cache with a manager that is no bean. */
-    public boolean hasSpareCaches() {
-        return hasSpareCaches;
     }
 
     @Override
