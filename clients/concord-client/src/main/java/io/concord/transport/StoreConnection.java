@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -96,6 +97,20 @@ public interface StoreConnection extends AutoCloseable {
     /** Returns the time after which an operation fails. */
     default Duration timeout() {
         return Duration.ofSeconds(5);
+    }
+
+    /**
+     * Runs a task later, also after the close: the timer of a manager would drop it, and callers would wait for ever. The result cancels
+     * the task. A simulation overrides this with its own time.
+     */
+    default Runnable after(long nanos, Runnable task) {
+        var due = new CompletableFuture<Boolean>().completeOnTimeout(true, nanos, TimeUnit.NANOSECONDS);
+        due.thenAccept(over -> {
+            if (over) {
+                task.run();
+            }
+        });
+        return () -> due.complete(false);
     }
 
     /** Runs a task when an operation that begins now would fail, see {@link Timeouts}. The result cancels it. */

@@ -20,7 +20,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -218,16 +217,9 @@ public final class ClusterBackend implements Backend {
         return System.nanoTime();
     }
 
-    /** Uses the JDK's timer: that of the manager drops its tasks when it closes, and callers would wait for ever. */
     @Override
     public Runnable after(long nanos, Runnable task) {
-        var due = new CompletableFuture<Boolean>().completeOnTimeout(true, nanos, TimeUnit.NANOSECONDS);
-        due.thenAccept(over -> {
-            if (over) {
-                task.run();
-            }
-        });
-        return () -> due.complete(false);
+        return entries.store().connection().after(nanos, task);
     }
 
     @Override
