@@ -103,7 +103,7 @@ public interface StoreConnection extends AutoCloseable {
      * Runs a task later, also after the close: the timer of a manager would drop it, and callers would wait for ever. The result cancels
      * the task. A simulation overrides this with its own time.
      */
-    default Runnable after(long nanos, Runnable task) {
+    default Runnable schedule(long nanos, Runnable task) {
         var due = new CompletableFuture<Boolean>().completeOnTimeout(true, nanos, TimeUnit.NANOSECONDS);
         due.thenAccept(over -> {
             if (over) {

@@ -219,7 +219,7 @@ public final class ClusterBackend implements Backend {
 
     @Override
     public Runnable after(long nanos, Runnable task) {
-        return entries.store().connection().after(nanos, task);
+        return entries.store().connection().schedule(nanos, task);
     }
 
     @Override

@@ -309,6 +309,11 @@ public final class SimulatedConnection implements StoreConnection, Timer {
     }
 
     @Override
+    public Runnable schedule(long nanos, Runnable task) {
+        return after(nanos, task);
+    }
+
+    @Override
     public Runnable afterTimeout(Timer timer, Runnable task) {
         return timeouts.computeIfAbsent(timeout, first -> new Timeouts(timeout, this::nanoTime, this::attemptAfresh))
                 .start(timer, task);
