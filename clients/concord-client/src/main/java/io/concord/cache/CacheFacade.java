@@ -9,7 +9,6 @@ import io.concord.cache.internal.LocalEntries;
 import io.concord.cache.internal.LocalHits;
 import io.concord.cache.internal.MethodResults;
 import io.concord.cache.internal.Refresh;
-import io.concord.cache.local.LocalValues;
 import io.concord.cache.operation.ClusterBackend;
 import io.concord.cache.setup.CacheSetup;
 import io.concord.cache.store.Backend.EntrySlot;
@@ -232,25 +231,16 @@ final class CacheFacade
 
     @Override
     public Object get(Object key, Supplier<Object> loader) {
-        var value =
-                values() instanceof LocalValues local ? readOrLoadAlone(local, key, loader) : readFromMemory(key, null);
+        var values = values();
+        var value = TransactionalCall.hasPrivateState(call) ? null : values.readBeforeLoad(key, call, ABSENT);
+        if (value == ABSENT) {
+            value = hasSessionLoads() ? null : loadAlone(values.slotToLoad(key, steps(), call), loader);
+        }
         return value != null ? value : awaitLoad(key, loader);
     }
 
-    /** Returns null if the call must wait, or must ask its transaction or session. */
-    private @Nullable Object readOrLoadAlone(LocalValues values, Object key, Supplier<Object> loader) {
-        var found = TransactionalCall.hasPrivateState(call) ? null : values.find(key, ABSENT);
-        if (found != ABSENT) {
-            return found;
-        }
-        return hasSessionLoads()
-                ? null
-                : cache.loads()
-                        .loadAlone(
-                                call,
-                                values.slotToLoad(key, steps()),
-                                loader,
-                                entries().activity());
+    private @Nullable Object loadAlone(EntrySlot slot, Supplier<Object> loader) {
+        return cache.loads().loadAlone(call, slot, loader, entries().activity());
     }
 
     private Object awaitLoad(Object key, Supplier<Object> loader) {

@@ -64,7 +64,7 @@ final class KeyRead {
         this.state = origin.cache();
         this.store = state.store;
         this.slot = slot;
-        this.key = RunningLoads.keyOf(slot);
+        this.key = slot.loadKey();
         this.claim = new Claim(state, slot);
         this.waiting = waiting;
         this.beganAt = running.clock.get();

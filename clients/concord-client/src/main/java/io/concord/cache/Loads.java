@@ -75,7 +75,7 @@ final class Loads {
      */
     @Nullable Object loadAlone(CallContext context, EntrySlot slot, Supplier<Object> loader, CacheActivity activity) {
         var origin = TransactionalCall.fixed(state, context);
-        var key = RunningLoads.keyOf(slot);
+        var key = slot.loadKey();
         var load = running.new Load(key, origin);
         load.thread = Thread.currentThread();
         if (running.byKey.putIfAbsent(key, load) != null) {

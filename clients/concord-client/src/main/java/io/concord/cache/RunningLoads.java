@@ -1,6 +1,5 @@
 package io.concord.cache;
 
-import io.concord.cache.local.LocalSlot;
 import io.concord.cache.store.Backend;
 import io.concord.cache.store.Backend.EntrySlot;
 import io.concord.cache.store.Scope;
@@ -13,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The loads of one cache that are under way in this instance. Thread-safe. */
 final class RunningLoads {
-    /** By {@link #keyOf(EntrySlot)}. */
+    /** By {@link EntrySlot#loadKey}. */
     final Map<Object, Load> byKey = new ConcurrentHashMap<>();
 
     /** Advances when a load begins, is sent and ends. It orders these events and the beginnings of calls. */
@@ -89,13 +88,5 @@ final class RunningLoads {
                 load.overtaken = true;
             }
         }
-    }
-
-    /** Returns the slot's identity, or a scalar key itself, whose load then need not compute a name. */
-    static Object keyOf(EntrySlot slot) {
-        return slot instanceof LocalSlot local
-                        && ScalarKeys.isScalar(local.named().key())
-                ? local.named().key()
-                : slot.identity();
     }
 }

@@ -18,6 +18,7 @@ import io.concord.core.model.Tags;
 import io.concord.jcache.api.CallContext;
 import io.concord.jcache.api.DerivedValue;
 import io.concord.jcache.codec.LocalKeys;
+import io.concord.jcache.codec.ScalarKeys;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -57,6 +58,12 @@ public record LocalSlot(
     @Override
     public Object identity() {
         return named.isExact() ? scope() : named;
+    }
+
+    /** A scalar key stands for itself, so that its load need not compute a name. */
+    @Override
+    public Object loadKey() {
+        return ScalarKeys.isScalar(named.key()) ? named.key() : identity();
     }
 
     @Override

@@ -53,15 +53,15 @@ public final class LocalValues implements ValueStore {
 
     @Override
     public @Nullable Object readFromMemory(Object key, CallContext call, @Nullable Object ifAbsent) {
-        var found = find(key, ifAbsent);
+        var found = find(key, ifAbsent, Long.MAX_VALUE);
         if (found != null && found == ifAbsent) {
             statistics.localMiss();
         }
         return found;
     }
 
-    /** Like {@link #readFromMemory}, but counts no miss. */
-    public @Nullable Object find(Object key, @Nullable Object ifAbsent) {
+    @Override
+    public @Nullable Object readBeforeLoad(Object key, CallContext call, Object ifAbsent) {
         return find(key, ifAbsent, Long.MAX_VALUE);
     }
 
@@ -102,8 +102,9 @@ public final class LocalValues implements ValueStore {
         return new LocalSlot(entries, writes, key, entries.named(key), caller, false, replacement);
     }
 
-    /** Returns a slot for a load, which seldom needs the name of its key. */
-    public LocalSlot slotToLoad(Object key, Caller caller) {
+    /** A load seldom needs the name of its key. */
+    @Override
+    public EntrySlot slotToLoad(Object key, Caller caller, CallContext call) {
         entries.cluster.requireOpen();
         var scalar = hasPrefix ? null : LocalKeys.nameLater(key);
         return new LocalSlot(

@@ -162,9 +162,14 @@ public interface Backend extends Relay.Store {
 
         Scope scope();
 
-        /** Is equal only for slots of equal keys, which can share a load. */
+        /** Is equal only for slots of equal keys. */
         default Object identity() {
             return scope();
+        }
+
+        /** Is equal for slots that can share a load. */
+        default Object loadKey() {
+            return identity();
         }
 
         /** Returns whether each equal key has the same scope. */

@@ -19,10 +19,20 @@ public interface ValueStore {
      */
     @Nullable Object readFromMemory(Object key, CallContext call, @Nullable Object ifAbsent);
 
+    /** Like {@link #readFromMemory}, but counts no miss. Returns {@code ifAbsent} only if the caller may load without a request. */
+    default @Nullable Object readBeforeLoad(Object key, CallContext call, Object ifAbsent) {
+        return readFromMemory(key, call, null);
+    }
+
     /** Throws an {@link io.concord.jcache.api.UnsupportedKeyException} if the key cannot have a value here. */
     EntrySlot slot(Object key, Caller caller, CallContext call);
 
     default EntrySlot slotToRead(Object key, Caller caller, CallContext call) {
+        return slot(key, caller, call);
+    }
+
+    /** Returns the slot for the load after {@link #readBeforeLoad}. */
+    default EntrySlot slotToLoad(Object key, Caller caller, CallContext call) {
         return slot(key, caller, call);
     }
 
