@@ -30,6 +30,7 @@ import java.util.stream.IntStream;
 import javax.cache.configuration.MutableConfiguration;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -119,6 +120,7 @@ class NoticesTest {
     }
 
     @Test
+    @Tag("wide")
     void twenty_thousand_caches_answer_from_memory_after_a_few_commits() {
         var instance = start().leased();
         var tenants = IntStream.range(0, 20_000)
