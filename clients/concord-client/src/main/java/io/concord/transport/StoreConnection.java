@@ -100,8 +100,8 @@ public interface StoreConnection extends AutoCloseable {
     }
 
     /**
-     * Runs a task later, also after the close: the timer of a manager would drop it, and callers would wait for ever. The result cancels
-     * the task. A simulation overrides this with its own time.
+     * Runs a task after a delay, and returns an action that cancels it. A simulation overrides this with its own time.
+     * It uses the JDK's timer: a closed manager's timer drops its tasks, and their callers would wait for ever.
      */
     default Runnable schedule(long nanos, Runnable task) {
         var due = new CompletableFuture<Boolean>().completeOnTimeout(true, nanos, TimeUnit.NANOSECONDS);

@@ -4,7 +4,7 @@ import io.concord.core.model.Key;
 import io.concord.core.model.Limits;
 import org.jspecify.annotations.Nullable;
 
-/** Lets a local miss do without the name of its key, if that is a {@code Long}, an {@code Integer} or a short {@code String}. */
+/** Computes the fingerprint of a {@code Long}, an {@code Integer} or a short {@code String} without encoding the key. */
 public final class ScalarKeys {
     private static final int TAG_LENGTH = 2;
 
