@@ -194,7 +194,7 @@ class DocumentsTest {
                 .collect(Collectors.toSet());
         for (var name : List.of(
                 "README.md",
-                "docs/start/getting-started.md",
+                "docs/start/store.md",
                 "docs/operations/access.md",
                 "docs/reference/command-line.md",
                 "docs/coordination/coordination.md",

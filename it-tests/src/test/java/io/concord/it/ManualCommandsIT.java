@@ -89,7 +89,7 @@ class ManualCommandsIT {
     @ParameterizedTest
     @CsvSource({
         "README.md, 3",
-        "docs/start/getting-started.md, 7",
+        "docs/start/store.md, 7",
         "docs/reference/command-line.md, 3",
         "docs/reference/http.md, 15",
         "docs/coordination/coordination.md, 6",

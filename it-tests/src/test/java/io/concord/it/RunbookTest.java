@@ -102,7 +102,7 @@ class RunbookTest {
                             "Replace a Secret", ChartIT.class,
                             "Argo CD and other tools that only render", ChartIT.class,
                             "Without Helm", ChartIT.class)),
-            Map.entry("docs/start/getting-started.md", Map.of("Getting started", DevCommandIT.class)),
+            Map.entry("docs/start/store.md", Map.of("Start a cluster", DevCommandIT.class)),
             Map.entry(
                     "README.md",
                     // The other block below the first heading is the build itself.
