@@ -35,20 +35,20 @@ public final class CacheSetting<T> {
 
     public static final CacheSetting<String> PRESET = declare("preset", words(LOCAL, SHARED, "none"), "none", USUAL)
             .help(
-                    "`local`: caches like Caffeine; `shared`: caches like Redis; `none` (default): the defaults of this table. Every single setting overrides a preset");
+                    "`local` caches like Caffeine, `shared` caches like Redis, and `none` keeps the defaults. The other settings override a preset, but the preset of one cache can override broader settings.");
 
     public static final CacheSetting<Boolean> ENABLE_STATISTICS = declare(
                     "enable-statistics", FLAG, false, List.of(ALL_CACHES))
             .preset(LOCAL, true)
             .preset(SHARED, true)
             .help(
-                    "`true` (default with the preset): all caches count hits and misses; `false` (default otherwise): the configuration of each cache decides");
+                    "With `true`, all caches count hits and misses, for meters and MBeans. With `false`, the configuration of each cache decides.");
 
     public static final CacheSetting<String> VALUES = declare("values", words(SHARED, LOCAL), SHARED, USUAL)
             .preset(LOCAL, LOCAL)
             .preset(SHARED, SHARED)
             .help(
-                    "where cached methods and Hibernate keep their results: in the cluster (`shared`, the default), or in each instance (`local`)");
+                    "Cached methods and Hibernate keep their results in the cluster (`shared`), or in each instance (`local`).");
 
     public static final CacheSetting<String> ON_UNAVAILABLE = declare(
                     "on-unavailable", words("fail", "rollback", "miss", "stale"), "fail", USUAL)
@@ -56,22 +56,22 @@ public final class CacheSetting<T> {
             .preset(LOCAL, "miss")
             .preset(SHARED, "fail")
             .help(
-                    "what cached methods and Hibernate do in an outage: `fail` (default if shared), run the method (`miss`, default if local), run it but refuse changes (`rollback`), or answer from memory (`stale`)");
+                    "In an outage, cached methods and Hibernate `fail`, run uncached (`miss`), run uncached but refuse changes (`rollback`), or answer from memory (`stale`).");
 
     public static final CacheSetting<Duration> STALE_MAX_AGE = declare("stale-max-age", TIME, NEVER, USUAL)
             .help(
-                    "how long `stale` uses a value after it was last known to be current, such as `5s`; by default without a limit");
+                    "With `stale`, the cache uses a value for this long after it was last known to be current, such as `5s`. `never` means no limit.");
 
     public static final CacheSetting<String> PUT_AFTER_MISS = declare(
                     "put-after-miss", words("change", "load"), "change", USUAL)
             .help(
-                    "whether a direct `put` that follows a miss of a local value may be a `change` (default), or is always a `load`");
+                    "A direct `put` after a miss of a local value may be a `change`, or is always a `load`, which sends no message.");
 
     public static final CacheSetting<String> CONTENTS = declare(
                     "contents", words("visible", "private"), "visible", USUAL)
             .preset(LOCAL, "private")
             .help(
-                    "whether callers that may read a cache can look at its local keys and values: `visible` (default) or `private`");
+                    "With `visible`, callers that may read the cache can look at its local keys and values. `private` hides them.");
 
     public static final CacheSetting<NearSettings.Mode> NEAR_CACHE = declare(
                     "near-cache",
@@ -79,33 +79,44 @@ public final class CacheSetting<T> {
                     NearSettings.Mode.OFF,
                     USUAL)
             .preset(SHARED, NearSettings.Mode.COHERENT)
-            .help("what `get` may read from the client's memory: nothing (`off`, the default), values that the "
-                    + "cluster confirms as unchanged (`validated`: linearizable, saves bytes), values of "
-                    + "limited age (`bounded`: saves requests), or values that the cluster recalls before they "
-                    + "change (`coherent`: linearizable, saves requests)");
+            .help(
+                    "The near cache keeps copies of shared values in the instance. Its mode is `off`, `validated`, `bounded` or `coherent`.");
 
-    public static final CacheSetting<Boolean> SHARE_VALUES = declare("share-values", FLAG, false, BY_NAME);
+    public static final CacheSetting<Boolean> SHARE_VALUES = declare("share-values", FLAG, false, BY_NAME)
+            .help(
+                    "With `true`, all hits of a near cache return the same object, even a mutable one. Only single caches can have it.");
 
-    public static final CacheSetting<Duration> TIME_TO_LIVE =
-            declare("time-to-live", TIME, NEVER, OF_EXPIRY).preset(LOCAL, Duration.ofHours(1));
+    public static final CacheSetting<Duration> TIME_TO_LIVE = declare("time-to-live", TIME, NEVER, OF_EXPIRY)
+            .preset(LOCAL, Duration.ofHours(1))
+            .help(
+                    "An entry expires this long after its last write, such as `30m`. Only local values can have a `time-to-idle` in addition.");
 
-    public static final CacheSetting<Duration> TIME_TO_IDLE = declare("time-to-idle", TIME, NEVER, OF_EXPIRY);
+    public static final CacheSetting<Duration> TIME_TO_IDLE = declare("time-to-idle", TIME, NEVER, OF_EXPIRY)
+            .help(
+                    "An entry expires this long after its last read or write. Each hit of a shared value is then a write to the cluster, and the near cache has no effect.");
 
     public static final CacheSetting<Duration> REFRESH_AFTER = declare("refresh-after", TIME, NEVER, USUAL)
+            .help("When a local value has this age, such as `1m`, one caller of its cached method loads it again.");
+
+    public static final CacheSetting<Boolean> EVICTABLE = declare("evictable", FLAG, false, BY_NAME)
+            .ifLocal(true)
+            .preset(SHARED, false)
             .help(
-                    "the age of a local value after which one caller of its cached method loads it again, such as `1m`; by default never");
+                    "With `true`, a full cache makes room instead of refusing new entries. Some shared caches are evictable without this setting.");
 
-    public static final CacheSetting<Boolean> EVICTABLE =
-            declare("evictable", FLAG, false, BY_NAME).ifLocal(true).preset(SHARED, false);
+    public static final CacheSetting<Long> MAX_ENTRIES = declare(
+                    "max-entries", COUNT, 0L, List.of(ONE_CACHE, FRAMEWORK, OLD_CACHE))
+            .help(
+                    "The cache keeps at most this number of entries. `0` means no limit for shared values, and `concord.client.near-cache-entries-max` (10,000 by default) for local values.");
 
-    /** For local values, 0 stands for {@link ClientKey#NEAR_CACHE_ENTRIES_MAX}. */
-    public static final CacheSetting<Long> MAX_ENTRIES =
-            declare("max-entries", COUNT, 0L, List.of(ONE_CACHE, FRAMEWORK, OLD_CACHE));
+    public static final CacheSetting<Long> MAX_SIZE = declare("max-size", BYTES, 0L, BY_NAME)
+            .help(
+                    "The cache keeps at most this size, such as `64MB`. `KB`, `MB`, `GB` and `TB` are powers of 1024, and `0` means no limit.");
 
-    public static final CacheSetting<Long> MAX_SIZE = declare("max-size", BYTES, 0L, BY_NAME);
-
-    public static final CacheSetting<Boolean> STORE_BY_VALUE =
-            declare("store-by-value", FLAG, true, List.of(ONE_CACHE, CREATOR));
+    public static final CacheSetting<Boolean> STORE_BY_VALUE = declare(
+                    "store-by-value", FLAG, true, List.of(ONE_CACHE, CREATOR))
+            .help(
+                    "With `false`, a JCache cache stores by reference, whatever its configuration says. Its direct calls can then use local values.");
 
     private final String name;
     private final SettingType<T> type;
@@ -142,10 +153,14 @@ public final class CacheSetting<T> {
         return this;
     }
 
-    /** Describes the key for all caches, in Markdown. */
+    /** Describes the setting as the manual does, in Markdown without links. */
     private CacheSetting<T> help(String text) {
         help = text;
         return this;
+    }
+
+    String help() {
+        return help;
     }
 
     public static List<CacheSetting<?>> all() {

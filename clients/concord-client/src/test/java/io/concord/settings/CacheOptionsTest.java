@@ -38,14 +38,21 @@ class CacheOptionsTest {
     }
 
     @Test
-    void the_manual_lists_each_setting_with_its_defaults_and_sources() throws IOException {
+    void the_manual_lists_each_setting_with_its_meaning_defaults_and_sources() throws IOException {
+        // The starter's MetadataTest checks the settings that only Spring has.
         var rows = Files.readAllLines(Path.of("../../docs/reference/cache-settings.md")).stream()
                 .dropWhile(line -> !line.startsWith("| `preset`"))
-                .takeWhile(line -> line.startsWith("|"));
+                .takeWhile(line -> line.startsWith("|"))
+                .filter(line -> !line.endsWith("| only Spring |"))
+                .map(CacheOptionsTest::withoutLinks);
 
         assertThat(rows)
                 .containsExactlyElementsOf(
                         CacheSetting.all().stream().map(CacheOptionsTest::row).toList());
+    }
+
+    private static String withoutLinks(String markdown) {
+        return markdown.replaceAll("\\[([^\\]]+)]\\([^)]+\\)", "$1");
     }
 
     private static <T> String row(CacheSetting<T> setting) {
@@ -55,9 +62,10 @@ class CacheOptionsTest {
                 : "; " + text.apply(setting.standard(true)) + " if local";
         var sources = setting.sources().stream()
                 .map(source -> source.name().toLowerCase(Locale.ROOT).replace('_', ' '));
-        return "| `%s` | %s | %s | %s | %s |"
+        return "| `%s` | %s | %s | %s | %s | %s |"
                 .formatted(
                         setting,
+                        setting.help(),
                         text.apply(setting.standard(false)) + ifLocal,
                         setting.inPreset(CacheSetting.LOCAL).map(text).orElse(""),
                         setting.inPreset(CacheSetting.SHARED).map(text).orElse(""),

@@ -310,9 +310,14 @@ class ClientSettingsTest {
         var rows = Files.readAllLines(Path.of("../../docs/reference/client-configuration.md")).stream()
                 .filter(line -> line.startsWith("| `concord.client."))
                 .toList();
+        // CacheOptionsTest compares these keys with the table of cache settings.
+        var ofCaches = CacheSetting.of(SettingSource.ALL_CACHES).stream()
+                .map(setting -> "concord.client." + setting)
+                .toList();
 
         assertThat(rows)
                 .containsExactlyElementsOf(Arrays.stream(ClientKey.values())
+                        .filter(key -> !ofCaches.contains(key.key()))
                         .map(key -> "| `" + key.key() + "` | "
                                 + key.standard().map(String::valueOf).orElse("") + " | " + key.why() + " |")
                         .toList());

@@ -26,6 +26,10 @@ class MetadataTest {
     private static final Pattern PROPERTY =
             Pattern.compile("^\\| `((?:concord|management)[.].*?)` \\|", Pattern.MULTILINE);
 
+    /** A row of the table of cache settings whose last column has a source of Spring. */
+    private static final Pattern CACHE_SETTING =
+            Pattern.compile("^\\| `([a-z-]+)` \\|.*\\|[^|\\n]*(?:framework|only Spring)[^|\\n]*\\|$", Pattern.MULTILINE);
+
     private List<JsonObject> properties = List.of();
     private List<JsonObject> hints = List.of();
 
@@ -108,19 +112,21 @@ class MetadataTest {
     }
 
     @Test
-    void the_page_about_spring_lists_all_properties() throws IOException {
-        var page = Files.readString(Path.of("../../docs/reference/spring-caches.md"));
-        var shown = PROPERTY.matcher(page)
-                .results()
-                .map(row -> row.group(1))
-                .filter(name -> !name.endsWith("*"))
-                .toList();
+    void the_pages_about_spring_and_cache_settings_list_all_properties() throws IOException {
+        var ofSpring = namesIn("spring-caches.md", PROPERTY).filter(name -> !name.endsWith("*"));
+        var ofCaches = namesIn("cache-settings.md", CACHE_SETTING).map(name -> "concord.cache.defaults." + name);
+        var shown = Stream.concat(ofSpring, ofCaches).toList();
 
         assertThat(shown)
                 .containsExactlyInAnyOrderElementsOf(properties.stream()
                         .map(property -> property.getString("name"))
                         .filter(name -> !name.startsWith("concord.client.") && !name.equals("concord.cache.caches"))
                         .toList());
+    }
+
+    private static Stream<String> namesIn(String page, Pattern row) throws IOException {
+        var text = Files.readString(Path.of("../../docs/reference", page));
+        return row.matcher(text).results().map(match -> match.group(1));
     }
 
     private static Stream<String> names(String prefix, Class<?> type) {
