@@ -23,7 +23,7 @@ import org.springframework.util.unit.DataSize;
 /**
  * Settings of one Spring cache. Immutable: the {@code with…} methods return changed copies.
  *
- * @param timeToLive time to live of an entry after its last write, in whole milliseconds; if empty, the client's settings and the preset decide
+ * @param timeToLive time to live of an entry after its last write, in whole milliseconds; if empty, the client's settings and its preset decide
  * @param keyPrefix prefix of every key, so that applications can share a cache: a key is stored as a list of the prefix and the
  *     key. If empty, keys are stored unchanged
  * @param allowNullValues whether null results of methods are cached like any other result
@@ -65,7 +65,7 @@ public record CacheSettings(
     private static final String TIME_TO_IDLE = "time-to-idle";
 
     /**
-     * Keys have no prefix, null is cached, writes are awaited, and there are no tags. The client's settings and the preset decide the rest.
+     * Keys have no prefix, null is cached, writes are awaited, and there are no tags. The client's settings and its preset decide the rest.
      */
     public static final CacheSettings DEFAULTS =
             new CacheSettings(Optional.empty(), "", true, Fallback.FAIL, Fallback.FAIL, true, Set.of());

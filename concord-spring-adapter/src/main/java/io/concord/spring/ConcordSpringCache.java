@@ -92,7 +92,7 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
         return methods.entries;
     }
 
-    /** Returns the settings in effect, also those of the preset and the client. The time to live is empty if values never expire. */
+    /** Returns the settings in effect, also those of a preset and the client. The time to live is empty if values never expire. */
     public final CacheSettings getSettings() {
         return methods.settings.asAppliedBy(methods.entries);
     }

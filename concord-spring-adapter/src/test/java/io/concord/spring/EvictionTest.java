@@ -69,7 +69,7 @@ class EvictionTest {
     void a_full_cache_that_was_evictable_keeps_its_entries_and_leaves_room_for_other_data() {
         var pages = cache("pages", CacheSettings.DEFAULTS);
         IntStream.range(0, 20).forEach(key -> entries(pages).put(key, new byte[50_000]));
-        // Leaves room for the tag that a put gets with the preset.
+        // Leaves room for the tag that a put gets with the shared preset.
         var code = "1234".repeat(100);
         entries(cache("codes", CacheSettings.DEFAULTS)).put("alice", code);
         properties.put("concord.client.caches.codes.preset", "shared");

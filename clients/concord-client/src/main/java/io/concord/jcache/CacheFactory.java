@@ -161,7 +161,7 @@ record CacheFactory(
 
     private <K, V> EntryStore<K, V> store(
             Namespace namespace, LiveConfiguration<K, V> configuration, SetupResolver settings, NearCache near) {
-        // Without the preset, an earlier client can share the cache, and would fail to read such a value.
+        // Without the shared preset, an earlier client can share the cache, and would fail to read such a value.
         var codecs = environment
                 .codecs()
                 .allowing(

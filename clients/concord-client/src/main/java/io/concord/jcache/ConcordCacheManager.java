@@ -121,14 +121,14 @@ final class ConcordCacheManager
                 new CacheFactory(this, environment, threads, new Borrower(environment.connection(), threads.timer()));
     }
 
-    /** With the preset, a manager that finds no cluster begins in an outage, so that no call waits for a timeout. */
+    /** With the local preset, a manager that finds no cluster begins in an outage, so that no call waits for a timeout. */
     void checkCluster() {
         if (environment.caches().hasPreset() && environment.connection() instanceof HttpStoreConnection http) {
             http.checkCluster().ifPresent(absent -> outage.began("", absent));
         }
     }
 
-    /** With the preset, all adapters share the result of {@link #checkCluster}, and its one line in the application log. */
+    /** With the local preset, all adapters share the result of {@link #checkCluster}, and its one line in the application log. */
     @Override
     public Outage outageForAdapter() {
         return environment.caches().hasPreset() ? outage : new Outage(this::pingAsync);

@@ -2,7 +2,7 @@ package io.concord.settings;
 
 import java.util.List;
 
-/** A source of a cache's settings. All sources override the preset, and the preset overrides the default. */
+/** A source of a cache's settings. The sources usually override a preset, and a preset overrides the default. */
 public enum SettingSource {
     /** The configuration of {@code createCache}, or another provider's file. */
     CREATOR,

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Builds one cache, with the method names and the checks of Caffeine's builder. Without a size or an expiry, the cache has none,
- * whatever the preset and the defaults say. A property that names the cache overrides this builder. For use by one thread.
+ * whatever a preset and the defaults say. A property that names the cache overrides this builder. For use by one thread.
  *
  * <p>Each method throws an {@link IllegalStateException} if its option is set already or conflicts with another one, and an {@link
  * IllegalArgumentException} for a negative number. Times count in whole milliseconds, and a shorter one counts as 1 ms.

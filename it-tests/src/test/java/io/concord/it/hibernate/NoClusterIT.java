@@ -42,7 +42,7 @@ import org.springframework.orm.jpa.JpaTransactionManager;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
 import org.springframework.transaction.annotation.Transactional;
 
-/** An application with the preset starts before its server. Spring, Hibernate and JCache use one cache manager. */
+/** An application with the local preset starts before its server. Spring, Hibernate and JCache use one cache manager. */
 @Tag("long")
 @Isolated("The test reads the application log of the whole JVM.")
 class NoClusterIT {

@@ -37,7 +37,7 @@ public final class CacheSetup {
         this.isLocal = isLocal;
         this.sharedLimits = SizeChoice.ofSharedValues(sources);
         var chosen = ExpiryChoice.of(sources);
-        // An entry in the cluster may be state, so the preset gives it no expiry.
+        // An entry in the cluster may be state, so the local preset gives it no expiry.
         this.expiryChoice = isLocal
                 ? chosen.forLocalValues(sources, ofPreset(TIME_TO_LIVE).filter(time -> !sources.isTimestamps()))
                 : chosen;
@@ -60,7 +60,7 @@ public final class CacheSetup {
                 .filter(contents -> isLocal && !sources.isTimestamps());
     }
 
-    /** The local preset leaves state alone. Concord's region of timestamps keeps no values in an instance, so the preset covers that region. */
+    /** The local preset leaves state alone. Concord's region of timestamps keeps no values in an instance, so the local preset covers that region. */
     private <T> Optional<SettingValue<T>> ofPreset(CacheSetting<T> setting) {
         return sources.ofPreset(setting)
                 .filter(value -> keepsPuts()

@@ -196,7 +196,7 @@ public final class SetupResolver {
         return shared.expiry() instanceof ExpiryRules.Times times && times.hasBoth();
     }
 
-    /** Returns whether the preset would make this cache faster, and the application has made no choice about its hits. */
+    /** Returns whether a preset would make this cache faster, and the application has made no choice about its hits. */
     public boolean lacksChoice() {
         return sources().chosen(PRESET).isEmpty()
                 && sources().chosen(VALUES).isEmpty()

@@ -24,7 +24,7 @@ record LocalExpiry(ExpiryRules rules, MapAccess contents, boolean isStandard) {
 
     /** Call this before a value is stored, and run the result afterwards. Returns null if the value expires at once. */
     @Nullable Runnable beforeStoring(Object key, Object value, boolean isUpdate) {
-        // Without a policy, the preset's time to live counts from each write.
+        // Without a policy, the local preset's time to live counts from each write.
         if (isStandard && (!isUpdate || rules.forCreation().equals(Optional.of(Expiry.byDefault())))) {
             return () -> {};
         }

@@ -17,7 +17,7 @@ import org.springframework.util.unit.DataSize;
  * Settings of one cache, or the defaults of all caches. A setting without a value is taken from the defaults.
  *
  * @param timeToLive Time to live of an entry after its last write, or 'never'. The default is one hour for local
- *     values with the preset, and otherwise 'never'.
+ *     values with 'preset=local', and otherwise 'never'.
  * @param keyPrefix Prefix of every key, so that applications can share a cache.
  * @param tags Tags of every entry, at most 8.
  * @param onIncompatibleValue What happens if this version of the application cannot decode an entry: 'fail' throws an exception

@@ -27,10 +27,10 @@ import org.springframework.core.env.Environment;
  *     set.
  * @param transactionAware Whether to delay put, evict and clear within a Spring transaction until it has committed.
  * @param failAfterCommit Whether a change that fails after the commit throws its exception. By default, it is logged and counted.
- * @param enableStatistics Whether to count hits, misses and other operations, for meters and MBeans. The preset enables this.
+ * @param enableStatistics Whether to count hits, misses and other operations, for meters and MBeans. Both presets enable this.
  * @param preset With 'local', each instance keeps up to 10,000 private values of each cache for an hour, counts its hits, and runs
  *     uncached without a cluster. With 'shared', the cluster keeps the values and never loses a put, like Redis. Every single setting
- *     overrides the preset. The default is 'none'.
+ *     overrides a preset. The default is 'none'.
  */
 @ConfigurationProperties(ConcordCacheProperties.PREFIX)
 public record ConcordCacheProperties(

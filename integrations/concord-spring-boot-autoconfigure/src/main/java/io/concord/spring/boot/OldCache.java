@@ -48,7 +48,7 @@ final class OldCache {
     private final Map<String, String> settings = new HashMap<>();
     private final List<String> ignoredOptions = new ArrayList<>();
 
-    /** If both caches have properties, the preset tells which one the application has used. */
+    /** If both caches have properties, the choice of preset tells which one the application has used. */
     OldCache(Environment environment) {
         var binder = Binder.get(environment);
         var spec = binder.bind(CAFFEINE_SPEC, String.class).orElseGet(() -> "");

@@ -65,7 +65,7 @@ final class StarterSettings {
                 && TYPES.keySet().stream().anyMatch(name -> property.matches(".*[.]" + name.replace("-", "[-.]?")));
     }
 
-    /** Returns whether the application overrides the statistics of the preset. */
+    /** Returns whether the application overrides the statistics of a preset. */
     static boolean disablesStatistics(Environment environment) {
         return !CacheNames.binder(environment)
                 .bind(PREFIX + ".enable-statistics", Boolean.class)

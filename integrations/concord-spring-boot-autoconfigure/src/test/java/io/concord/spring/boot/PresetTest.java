@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
 
-/** The preset in Spring Boot. The client's {@code LocalPresetTest} has the other rules of precedence. */
+/** Presets in Spring Boot. The client's {@code LocalPresetTest} has the other rules of precedence. */
 @ConcordTest
 class PresetTest {
     private static final ApplicationContextRunner APPLICATION = Applications.withCaching()
