@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.concord.embedded.ConcordTest;
 import io.concord.jcache.api.ConcordCache;
 import io.concord.jcache.api.ConcordCaches;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Properties;
@@ -25,17 +28,30 @@ import org.junit.jupiter.api.Test;
 @ConcordTest
 class JCacheDocumentTest {
     private static final Pattern CODE = Pattern.compile("```java\\n(.*?)```", Pattern.DOTALL);
+    private static final Pattern SETTINGS = Pattern.compile("```properties\\n(.*?)```", Pattern.DOTALL);
+    private static final Path PAGE = Path.of("../../docs/shared/shared-jcache.md");
 
     private final ClassLoader loader = Thread.currentThread().getContextClassLoader();
 
     /**
      * Registers the provider. JCache looks for providers only once for each class loader, so this test has a
-     * class loader of its own.
+     * class loader of its own. That loader also has the first settings of the page.
      */
     @BeforeEach
-    void register() {
+    void register() throws IOException {
+        var block = SETTINGS.matcher(Files.readString(PAGE));
+        assertThat(block.find()).isTrue();
+        var settings = block.group(1).getBytes(StandardCharsets.UTF_8);
+        var withSettings = new ClassLoader(loader) {
+            @Override
+            public InputStream getResourceAsStream(String name) {
+                return name.equals("concord.properties")
+                        ? new ByteArrayInputStream(settings)
+                        : super.getResourceAsStream(name);
+            }
+        };
         System.setProperty(Caching.JAVAX_CACHE_CACHING_PROVIDER, ConcordCachingProvider.class.getName());
-        Thread.currentThread().setContextClassLoader(new ClassLoader(loader) {});
+        Thread.currentThread().setContextClassLoader(withSettings);
     }
 
     @AfterEach
@@ -57,6 +73,8 @@ class JCacheDocumentTest {
         });
 
         assertThat(visits.get("alice")).isEqualTo(2);
+        ConcordCache<?, ?> unwrapped = visits.unwrap(ConcordCache.class);
+        assertThat(unwrapped.effectiveSettings().toString()).contains("near-cache=coherent");
 
         var products = manager.createCache("products", new MutableConfiguration<Integer, String>());
         tag(manager, products, "lamp");
@@ -77,7 +95,7 @@ class JCacheDocumentTest {
     void the_page_shows_these_examples() throws IOException {
         var source =
                 withoutSpaces(Files.readString(Path.of("src/test/java/io/concord/jcache/JCacheDocumentTest.java")));
-        var page = Files.readString(Path.of("../../docs/shared/shared-jcache.md"));
+        var page = Files.readString(PAGE);
         var shown = CODE.matcher(page)
                 .results()
                 .map(block -> withoutSpaces(block.group(1)))
