@@ -35,7 +35,7 @@ public final class CacheSetting<T> {
 
     public static final CacheSetting<String> PRESET = declare("preset", words(LOCAL, SHARED, "none"), "none", USUAL)
             .help(
-                    "`local` caches like Caffeine, `shared` caches like Redis, and `none` keeps the defaults. The other settings override a preset, but the preset of one cache can override broader settings.");
+                    "With `local`, a cache acts like Caffeine, and with `shared` like Redis. `none` keeps the defaults. The other settings override a preset, but a cache's own preset can override broader settings.");
 
     public static final CacheSetting<Boolean> ENABLE_STATISTICS = declare(
                     "enable-statistics", FLAG, false, List.of(ALL_CACHES))

@@ -41,7 +41,8 @@ class JCacheDocumentTest {
     void register() throws IOException {
         var block = SETTINGS.matcher(Files.readString(PAGE));
         assertThat(block.find()).isTrue();
-        var settings = block.group(1).getBytes(StandardCharsets.UTF_8);
+        var ofAllTests = Files.readString(Path.of("src/test/resources/concord.properties"));
+        var settings = (ofAllTests + block.group(1)).getBytes(StandardCharsets.UTF_8);
         var withSettings = new ClassLoader(loader) {
             @Override
             public InputStream getResourceAsStream(String name) {

@@ -61,7 +61,7 @@ final class Run {
 
     private Product notFound() {
         var product = read("before the rollback");
-        // With the local preset alone, Concord sees no statements, so it cannot know that the transaction wrote nothing.
+        // With preset=local alone, Concord sees no statements, so it cannot know that the transaction wrote nothing.
         ideal.drop(request.instance(), id);
         return product;
     }

@@ -28,7 +28,7 @@ class MetadataTest {
 
     /** A row of the table of cache settings whose last column has a source of Spring. */
     private static final Pattern CACHE_SETTING =
-            Pattern.compile("^\\| `([a-z-]+)` \\|.*\\|[^|\\n]*(?:framework|only Spring)[^|\\n]*\\|$", Pattern.MULTILINE);
+            Pattern.compile("^\\| `([a-z-]+)` \\|.*(?:framework|only Spring)[a-z, ]*\\|$", Pattern.MULTILINE);
 
     private List<JsonObject> properties = List.of();
     private List<JsonObject> hints = List.of();
