@@ -146,11 +146,18 @@ MAVEN_USER_HOME="${MAVEN_USER_HOME:-${HOME}/.m2}"
 MAVEN_HOME="${MAVEN_USER_HOME}/wrapper/dists/${distributionUrlNameMain-}/$(hash_string "$distributionUrl")"
 
 exec_maven() {
+  whole_output=${MVNW_VERBOSE-}
   unset MVNW_VERBOSE MVNW_USERNAME MVNW_PASSWORD MVNW_REPOURL || :
   # Not in the wrapper as Maven ships it: Concord's variables can name a real cluster, so no process of the build gets them.
   for name in $(export -p | tr -c 'A-Za-z0-9_' '\n'); do
     case "$name" in CONCORD_* | concord_*) unset "$name" ;; esac
   done
+  # Not in the wrapper as Maven ships it: in Concord's root folder, "verify" prints a short report, unless -X or MVNW_VERBOSE asks for all.
+  report=it-tests/src/main/java/io/concord/it/report/ShortReport.java
+  case "$whole_output: $* " in
+  *" -X "*) ;;
+  :*" verify "*) [ ! -f "$report" ] || exec "${JAVA_HOME:+$JAVA_HOME/bin/}java" -XX:TieredStopAtLevel=1 "$report" "$MAVEN_HOME/bin/$MVN_CMD" "$@" ;;
+  esac
   exec "$MAVEN_HOME/bin/$MVN_CMD" "$@" || die "cannot exec $MAVEN_HOME/bin/$MVN_CMD"
 }
 
