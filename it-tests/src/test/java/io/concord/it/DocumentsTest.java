@@ -84,6 +84,9 @@ class DocumentsTest {
             "CONCORD_FENCE",
             "CONCORD_DEBUG");
 
+    /** The text of all source files, which is read once. */
+    private static final List<String> COMPILED = new ArrayList<>();
+
     static List<Path> documents() throws IOException {
         try (var files = Files.walk(HOME, 3)) {
             return files.filter(file -> file.toString().endsWith(".md"))
@@ -270,10 +273,10 @@ class DocumentsTest {
 
     /** @param part of the modules; a regular expression such as {@code test} */
     private static List<Path> sources(String part) throws IOException {
-        try (var files = Files.walk(HOME)) {
-            return files.filter(file -> file.toString().matches(".*/src/" + part + "/.*\\.java"))
-                    .toList();
-        }
+        var source = Pattern.compile(".*/src/" + part + "/.*\\.java").asMatchPredicate();
+        return ManualLinksTest.files(HOME).stream()
+                .filter(file -> source.test(file.toString()))
+                .toList();
     }
 
     /** {@link GuideExamplesIT} compiles the code of the other guides. */
@@ -287,13 +290,14 @@ class DocumentsTest {
                 "docs/coordination/spring-coordination.md"
             })
     void all_code_for_spring_is_part_of_compiled_classes(String document) throws IOException {
-        var compiled = new ArrayList<String>();
-        for (var file : sources("(?:main|test)")) {
-            compiled.add(withoutLayout(Files.readString(file)));
+        if (COMPILED.isEmpty()) {
+            for (var file : sources("(?:main|test)")) {
+                COMPILED.add(withoutLayout(Files.readString(file)));
+            }
         }
 
         assertThat(Examples.of(document, "java"))
-                .allMatch(example -> compiled.stream().anyMatch(code -> code.contains(withoutLayout(example))));
+                .allMatch(example -> COMPILED.stream().anyMatch(code -> code.contains(withoutLayout(example))));
     }
 
     /** Removes indentation and empty lines. */

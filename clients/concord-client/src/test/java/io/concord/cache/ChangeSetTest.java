@@ -14,14 +14,17 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Changes a chain of entries in simulated time, while readers build each entry from the one before. */
+@Tag("random")
 class ChangeSetTest {
-    private static final int SEEDS = Integer.getInteger("seeds", 100);
+    private static final int SEEDS = Integer.getInteger("simulation.seeds", 100);
+    private static final int SEARCH_MAX = 100;
 
     @ParameterizedTest
     @CsvSource({"2, 0, false", "5, 0, false", "2, 9, false", "4, 9, false", "8, 3, false", "2, 0, true", "5, 2, true"})
@@ -32,7 +35,7 @@ class ChangeSetTest {
 
     @Test
     void an_entry_stays_old_if_the_changes_go_one_by_one() {
-        assertThat(IntStream.range(0, SEEDS).anyMatch(seed -> new Chain(seed, 2).staysOld(false, 0, false)))
+        assertThat(IntStream.range(0, SEARCH_MAX).anyMatch(seed -> new Chain(seed, 2).staysOld(false, 0, false)))
                 .isTrue();
     }
 

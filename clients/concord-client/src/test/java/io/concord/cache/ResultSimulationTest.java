@@ -24,6 +24,7 @@ import java.util.logging.Logger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -31,8 +32,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks the promise of cached methods in simulated time. {@code -Dseeds=10000} runs more histories. */
+@Tag("random")
 class ResultSimulationTest {
-    private static final int SEEDS = Integer.getInteger("seeds", 100);
+    private static final int SEEDS = Integer.getInteger("simulation.seeds", 100);
+    private static final int SEARCH_MAX = 100;
     private static final Logger OUTAGES = Logger.getLogger(Outage.class.getName());
 
     private final SimulatedCluster cluster = new SimulatedCluster(1);
@@ -167,7 +170,7 @@ class ResultSimulationTest {
     void a_call_returns_an_old_value_without(Safeguard safeguard) {
         var others = EnumSet.complementOf(EnumSet.of(safeguard));
 
-        var faults = IntStream.range(0, SEEDS)
+        var faults = IntStream.range(0, SEARCH_MAX)
                 .boxed()
                 .flatMap(seed -> new SimulatedShop(seed, others).run().faults.stream());
 

@@ -44,6 +44,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LocalSequencesTest {
     private static final long SEED = Long.getLong("random.seed", 1);
     private static final int CALLS = Integer.getInteger("property.tries", 200) / 4;
+
+    /** With fewer, some kinds of change never meet an instance that lacks the key. */
+    private static final int CALLS_BESIDE_CHANGES = Math.max(50, CALLS);
+
     private static final int KEYS = 4;
     private static final Duration TEN_HOURS = new Duration(TimeUnit.HOURS, 10);
     private static final List<ExpiryPolicy> POLICIES = List.of(
@@ -264,7 +268,7 @@ class LocalSequencesTest {
             var caches = managers.stream()
                     .map(manager -> manager.createCache(style.name(), style.of(table)))
                     .toList();
-            for (int call = 0; call < CALLS; call++) {
+            for (int call = 0; call < CALLS_BESIDE_CHANGES; call++) {
                 findDuringChange(style, caches, table);
             }
 

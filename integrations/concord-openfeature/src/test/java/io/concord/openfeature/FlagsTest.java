@@ -122,9 +122,12 @@ class FlagsTest {
         flag("checkout", """
                 {"variants": {"on": "on", "off": "off"}, "defaultVariant": "off",
                  "targeting": {"fractional": [["on", %s], ["off", %s]]}}""".formatted(onWeight, offWeight));
+        var flags = Flags.NONE.next(entries);
         return IntStream.range(0, 600)
                 .mapToObj(i -> "user" + i)
-                .filter(user -> text("checkout", user, Map.of()).getValue().equals("on"))
+                .filter(user -> flags.evaluate("checkout", "given", new ImmutableContext(user), Variant::asString)
+                        .getValue()
+                        .equals("on"))
                 .toList();
     }
 

@@ -12,6 +12,7 @@ import io.concord.core.operation.Operation;
 import io.concord.jcache.api.Values;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -30,6 +31,12 @@ class LocalSimulationTest {
     private static final int SCHEDULES = Integer.getInteger("lending.simulation.schedules", 100);
     private static final int SEARCH_MAX = 300;
     private static final Set<SubscriberSafeguard> ALL = EnumSet.allOf(SubscriberSafeguard.class);
+
+    /** Schedules that show the rare bugs. They only shorten the search, which goes on if a change makes other schedules. */
+    private static final Map<Enum<?>, Long> SEARCH_FROM = Map.of(
+            Bug.PUT_TAKES_LATER_STAMP, 25L,
+            SubscriberSafeguard.COUNT_FROM_SENDING, 101L,
+            SubscriberSafeguard.ONLY_RENEWALS_LEASE, 33L);
 
     /** The cluster's format level, and the instances beside those with local values. */
     private enum Setup {
@@ -69,7 +76,7 @@ class LocalSimulationTest {
     @ParameterizedTest
     @MethodSource("bugsOfTheLog")
     void a_planted_bug_is_found(Bug bug) {
-        assertFound(bug, ALL);
+        assertFound(bug, bug, ALL);
     }
 
     /** {@link NoticeSimulationTest} has the others. */
@@ -80,7 +87,7 @@ class LocalSimulationTest {
     @ParameterizedTest
     @EnumSource(names = {"COUNT_FROM_SENDING", "ONLY_RENEWALS_LEASE", "REFUSE_OVERTAKEN_LOAD"})
     void a_missing_safeguard_is_found(SubscriberSafeguard missing) {
-        assertFound(Bug.NONE, EnumSet.complementOf(EnumSet.of(missing)));
+        assertFound(missing, Bug.NONE, EnumSet.complementOf(EnumSet.of(missing)));
     }
 
     @ParameterizedTest
@@ -115,8 +122,10 @@ class LocalSimulationTest {
         assertThat(application.oldValues).isEmpty();
     }
 
-    private static void assertFound(Bug bug, Set<SubscriberSafeguard> safeguards) {
+    private static void assertFound(Enum<?> cause, Bug bug, Set<SubscriberSafeguard> safeguards) {
+        long first = SEARCH_FROM.getOrDefault(cause, 0L);
         var found = LongStream.range(0, SEARCH_MAX)
+                .map(step -> (first + step) % SEARCH_MAX)
                 .filter(seed ->
                         !run(seed, Setup.LEVEL_4, bug, safeguards).oldValues.isEmpty())
                 .findFirst();

@@ -9,6 +9,7 @@ import io.concord.cache.local.values.SubscriberSafeguard;
 import io.concord.core.format.FormatLevel;
 import io.concord.jcache.api.Values;
 import java.util.EnumSet;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
@@ -58,8 +59,8 @@ class NoticeSimulationTest {
         safeguards.removeIf(broken::equals);
         var bug = broken instanceof Bug planted ? planted : Bug.NONE;
 
-        assertThat(seedsWithOldValues(situation, Bug.NONE, ALL)).isEmpty();
-        assertThat(seedsWithOldValues(situation, bug, safeguards)).isNotEmpty();
+        assertThat(firstSeedWithOldValues(situation, Bug.NONE, ALL)).isEmpty();
+        assertThat(firstSeedWithOldValues(situation, bug, safeguards)).isNotEmpty();
     }
 
     @ParameterizedTest
@@ -94,7 +95,7 @@ class NoticeSimulationTest {
             stage.writer.commit(stage.row, transaction);
         };
 
-        assertThat(seedsWithOldValues(situation, Bug.NONE, ALL)).isEmpty();
+        assertThat(firstSeedWithOldValues(situation, Bug.NONE, ALL)).isEmpty();
     }
 
     @Test
@@ -106,7 +107,7 @@ class NoticeSimulationTest {
             stage.writer.commit(stage.row, transaction);
         };
 
-        assertThat(seedsWithOldValues(situation, Bug.NONE, ALL)).isEmpty();
+        assertThat(firstSeedWithOldValues(situation, Bug.NONE, ALL)).isEmpty();
     }
 
     @Test
@@ -141,7 +142,8 @@ class NoticeSimulationTest {
         assertThat(stage.application.hits).isEqualTo(hits + 1);
     }
 
-    private static long[] seedsWithOldValues(Consumer<Stage> situation, Bug bug, Set<SubscriberSafeguard> safeguards) {
+    private static OptionalLong firstSeedWithOldValues(
+            Consumer<Stage> situation, Bug bug, Set<SubscriberSafeguard> safeguards) {
         return LongStream.range(0, SEEDS)
                 .filter(seed -> {
                     var stage = new Stage(new World(seed, bug), safeguards);
@@ -149,7 +151,7 @@ class NoticeSimulationTest {
                     stage.world.run(6_000);
                     return !stage.application.oldValues.isEmpty();
                 })
-                .toArray();
+                .findFirst();
     }
 
     /** A writer and a reader of one row. The reader calls all the time, unless a situation stops it. */

@@ -43,9 +43,7 @@ class PersistentQueueTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 31, 32, 33, 1_000_003})
     void random_changes_have_the_same_result_as_in_a_deque(int first) {
-        for (long seed = 0; seed < 40; seed++) {
-            agree(new Random(Seeds.FIRST + seed), first);
-        }
+        Seeds.all().forEach(seed -> agree(new Random(seed), first));
     }
 
     private static void agree(Random random, int first) {

@@ -56,7 +56,7 @@ class SimulationTest {
         var seeds = Seeds.all().limit((Seeds.COUNT + 1) / 2);
         var seen = simulate(seeds, random -> random.nextInt(2) * random.nextInt(LOG_LENGTH / 3));
 
-        if (Seeds.COUNT >= 40) {
+        if (Seeds.COUNT >= 16) {
             assertThat(seen).containsKey("evicted");
         }
         if (Seeds.COUNT >= 400) {

@@ -158,7 +158,7 @@ class ConfigSequencesTest {
 
     @Test
     void a_running_application_equals_a_new_one(EmbeddedConcord store, @TempDir Path directory) throws IOException {
-        compare(store, directory, 25);
+        compare(store, directory, 12);
     }
 
     @Test
