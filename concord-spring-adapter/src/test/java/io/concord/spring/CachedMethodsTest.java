@@ -29,6 +29,7 @@ import javax.cache.integration.CacheLoader;
 import javax.cache.integration.CompletionListenerFuture;
 import javax.cache.management.CacheStatisticsMXBean;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,6 +51,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 /** Tests the promise of {@code docs/caches/cache-consistency.md} at the methods of several instances of an application. */
 @ConcordTest
 @Timeout(60)
+@Tag("boot-3")
 class CachedMethodsTest {
     private final EmbeddedConcord store;
     private final Prices.Database database = new Prices.Database();
@@ -163,6 +165,7 @@ class CachedMethodsTest {
 
     @ParameterizedTest
     @EnumSource(Setup.class)
+    @Tag("wide")
     void a_result_that_is_too_large_is_returned_and_removes_the_old_value(Setup setup) {
         var one = start(setup);
         var large = "x".repeat(2_000_000);

@@ -13,6 +13,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import javax.cache.annotation.CacheKey;
 import javax.cache.annotation.CacheRemove;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.reactivestreams.Publisher;
 import org.springframework.cache.annotation.CacheConfig;
@@ -28,6 +29,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** Tests that the changes at a method's commit mean the same as those that Spring makes after the method. */
+@Tag("boot-3")
 class ChangesAtCommitTest extends TransactionalShops {
     private final LocalInstances.Instance instance = start(
             instances.store.endpoint(), 30_000, settings(), More.class, Reactive.class, NoReactiveResources.class);

@@ -26,6 +26,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /** Tests which caches a manager creates, changes within transactions, and what closing the manager does. */
 @ConcordTest
+@Tag("boot-3")
 class ConcordCacheManagerTest {
     private final EmbeddedManager embedded = new EmbeddedManager();
 

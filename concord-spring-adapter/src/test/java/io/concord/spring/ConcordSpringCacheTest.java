@@ -3,10 +3,12 @@ package io.concord.spring;
 import io.concord.embedded.ConcordTest;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.springframework.cache.Cache;
 
 /** Runs Spring's contract for caches with {@link ConcordSpringCache}. */
 @ConcordTest
+@Tag("boot-3")
 class ConcordSpringCacheTest extends RetrieveContract {
     private final EmbeddedManager embedded = new EmbeddedManager();
     private final ConcordCacheManager manager = ConcordCacheManager.builder(embedded.manager())

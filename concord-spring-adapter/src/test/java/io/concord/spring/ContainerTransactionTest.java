@@ -6,6 +6,7 @@ import io.concord.embedded.ConcordTest;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -19,6 +20,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /** Tests Spring's transactions inside a JTA transaction that the container has begun. */
 @ConcordTest
+@Tag("boot-3")
 class ContainerTransactionTest {
     private final Container container = new Container();
     private final JtaTransactionManager jta = new JtaTransactionManager(container);

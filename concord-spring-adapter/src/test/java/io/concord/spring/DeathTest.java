@@ -19,6 +19,7 @@ import java.util.function.Consumer;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.cache.Cache;
@@ -36,6 +37,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 
 /** An instance that dies right after its commit leaves no old local value. */
 @ConcordTest
+@Tag("wide")
 class DeathTest {
     private static final int OLD = 1;
     private static final int NEW = 2;

@@ -16,6 +16,7 @@ import kotlinx.coroutines.ExecutorsKt;
 import kotlinx.coroutines.reactor.MonoKt;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,6 +35,7 @@ import reactor.core.scheduler.Schedulers;
 
 /** Asynchronous methods leave an event loop free while the cluster does not answer. */
 @Timeout(20)
+@Tag("boot-3")
 class EventLoopTest {
     private final LocalInstances instances = new LocalInstances();
     private final Scheduler loop = Schedulers.newSingle("loop");

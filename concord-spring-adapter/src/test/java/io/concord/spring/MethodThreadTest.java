@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -18,6 +19,7 @@ import org.springframework.core.task.TaskDecorator;
 import org.springframework.core.task.TaskExecutor;
 
 /** Tests on which thread, and with which context, an asynchronous method runs after a miss. */
+@Tag("boot-3")
 class MethodThreadTest extends OrdersFixture {
     private static final ThreadLocal<String> TENANT = new ThreadLocal<>();
     private static final TaskDecorator CARRYING = task -> {

@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("wide")
 @ParameterizedClass
 @EnumSource
+@Tag("boot-3")
 class MethodTransactionTest extends TransactionalShops {
     MethodTransactionTest(Form form) {
         super(form);

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.springframework.cache.annotation.CacheEvict;
@@ -16,6 +17,7 @@ import org.springframework.cache.annotation.Cacheable;
 
 /** Each wait for changes is one observation, and a child of the caller's. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("boot-3")
 class ObservedWaitTest {
     private final ObservationRegistry registry = ObservationRegistry.create();
     private final List<Observation.Context> stopped = new CopyOnWriteArrayList<>();

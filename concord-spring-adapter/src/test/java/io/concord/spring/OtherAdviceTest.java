@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -17,6 +18,7 @@ import org.springframework.cache.interceptor.CacheProxyFactoryBean;
 import org.springframework.core.io.ByteArrayResource;
 
 /** Tests cache advice that does not come from {@code @EnableCaching}. */
+@Tag("boot-3")
 class OtherAdviceTest extends OrdersFixture {
     private static final String XML = """
             <beans xmlns="http://www.springframework.org/schema/beans" xmlns:cache="http://www.springframework.org/schema/cache">

@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +32,7 @@ import reactor.core.publisher.Mono;
 /** Tests methods that return reactive types, with a store that answers late. If a thread blocks, the test ends by its timeout. */
 @Timeout(60)
 @ConcordTest
+@Tag("boot-3")
 class ReactiveTest {
     private static final String TITLES = "titles";
     private static final long TIMEOUT_SECONDS = 30;

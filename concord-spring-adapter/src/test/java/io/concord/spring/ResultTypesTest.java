@@ -23,6 +23,7 @@ import javax.cache.annotation.CacheResult;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -37,6 +38,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 @ConcordTest
+@Tag("boot-3")
 class ResultTypesTest {
     private static final Parcel<Long> PARCEL = new Parcel<>(7L);
 

@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -25,6 +26,7 @@ import reactor.core.publisher.Mono;
 
 /** Tests a transaction of the container that is marked for rollback before the caches have joined it. JTA refuses them then. */
 @ConcordTest
+@Tag("boot-3")
 class RollbackOnlyTest {
     private final Container container = new Container();
     private final JtaTransactionManager jta = new JtaTransactionManager(container);

@@ -52,6 +52,7 @@ import java.util.zip.DataFormatException;
 import kotlin.Pair;
 import kotlin.collections.IndexedValue;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -67,6 +68,7 @@ import org.springframework.data.domain.Sort;
 
 /** Tests that Concord caches methods of many signatures just like Spring's in-memory cache. */
 @ConcordTest
+@Tag("boot-3")
 class SignaturesTest {
     @EnableCaching(proxyTargetClass = true)
     @Configuration(proxyBeanMethods = false)

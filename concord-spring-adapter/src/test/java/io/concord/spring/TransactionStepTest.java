@@ -21,6 +21,7 @@ import java.util.stream.IntStream;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -364,6 +365,7 @@ class TransactionStepTest {
     }
 
     @Test
+    @Tag("wide")
     void an_outage_rolls_the_transaction_back() {
         var impatient = new Instance(one.local);
         impatient.start(Map.of("concord.client.timeout-millis", "5000"));

@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Properties;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.cache.annotation.AnnotationCacheOperationSource;
@@ -18,6 +19,7 @@ import org.springframework.cache.annotation.Cacheable;
 import org.springframework.cache.interceptor.CacheInterceptor;
 
 /** Two instances with local values, whose proxies are no beans. */
+@Tag("boot-3")
 class UnwrappedLoadsTest {
     private final EmbeddedConcord store = EmbeddedConcord.start();
     private final List<ConcordCacheManager> managers = new ArrayList<>();

@@ -6,9 +6,11 @@ import io.concord.embedded.EmbeddedConcord;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 
 /** Runs the {@link AuditContract} on the embedded server. */
 @BesideSharedCluster
+@Tag("wide")
 class AuditIT extends AuditContract {
     private static final Path DIRECTORY = Clusters.emptied("embedded-audit-log");
 

@@ -23,10 +23,12 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.cache.configuration.MutableConfiguration;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests clients that get short tokens from a token endpoint. */
 @OnBothHosts
+@Tag("wide")
 class ClientCredentialsIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(40);
 

@@ -17,12 +17,14 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Locks, semaphores, elections and services over HTTP and with the command line, at all members of one cluster. */
 @OnBothHosts
+@Tag("wide")
 class CoordinationIT {
     private static final List<String> NODES = List.of("n1", "n2", "n3");
     private static final Duration TIMEOUT = Duration.ofSeconds(30);

@@ -7,9 +7,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 
 /** Runs the {@link OpenApiContract} on the embedded server, without the operations that Open Liberty serves itself. */
 @OnEmbeddedHost
+@Tag("wide")
 class EmbeddedOpenApiIT extends OpenApiContract {
     /** Their examples name the member {@code n2}, which the embedded server does not have. */
     private static final Set<String> ON_OTHER_MEMBERS = Set.of("removeMember", "promoteMember");

@@ -17,10 +17,12 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests of the limits of one identity: requests, bytes, watches and leases. */
 @BesideSharedCluster
+@Tag("wide")
 class LimitsIT {
     private static final int REQUESTS_EACH_SECOND = 20;
     private static final int BYTES = 1_000_000;

@@ -10,10 +10,12 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests of a store that has reached its memory limit. */
 @BesideSharedCluster
+@Tag("wide")
 class MemoryGuardIT {
     private static final int STORE_BYTES_MAX = 2_000_000;
     private static final String PAGES = "/v1/namespaces/pages/kv/";

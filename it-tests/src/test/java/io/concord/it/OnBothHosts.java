@@ -20,7 +20,8 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 /**
  * Marks a class of the HTTP contract. It runs twice, so that the hosts cannot drift apart: with an {@link EmbeddedHost}, and with
  * the {@link SharedCluster} on Open Liberty. Its constructor takes a {@link Host}. The default part of the tests has the first
- * run, and the wide part the second. {@code -Dhost=} selects {@code embedded}, {@code liberty} or {@code both}.
+ * run, and the wide part the second. {@code -Dhost=} selects {@code embedded}, {@code liberty} or {@code both}. A class with
+ * the tag {@code wide} has both runs in the wide part.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
@@ -37,10 +38,11 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 
         @Override
         public Stream<Run> provideClassTemplateInvocationContexts(ExtensionContext context) {
+            var host = context.getTags().contains("wide") ? "both" : System.getProperty("host", "both");
             return Stream.of(
                             new Run("embedded", OnEmbeddedHost.Resolver::host),
                             new Run("liberty", run -> Host.of(SharedCluster.running(run))))
-                    .filter(run -> List.of("both", run.name()).contains(System.getProperty("host", "both")));
+                    .filter(run -> List.of("both", run.name()).contains(host));
         }
     }
 

@@ -29,6 +29,7 @@ import java.util.stream.IntStream;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,6 +41,7 @@ import org.junit.jupiter.params.provider.FieldSource;
  */
 @BesideSharedCluster
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("wide")
 class ReleasedDataIT {
     static final String PARTS = "io.concord.it.ReleasedData#PARTS";
 

@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests watches over HTTP, as Server-Sent Events and as binary frames. */
 @OnBothHosts
+@Tag("wide")
 class WatchIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 

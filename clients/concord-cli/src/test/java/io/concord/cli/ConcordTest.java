@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -50,6 +51,7 @@ class ConcordTest {
     }
 
     @Test
+    @Tag("wide")
     void a_detached_cluster_can_be_inspected_used_and_stopped() throws Exception {
         try {
             assertThat(startDetached()).as(err.toString()).isZero();
@@ -96,6 +98,7 @@ class ConcordTest {
     }
 
     @Test
+    @Tag("wide")
     void a_cluster_whose_nodes_all_die_in_the_foreground_fails() throws Exception {
         var command = new Thread(() -> concord(
                 "dev",

@@ -23,6 +23,7 @@ import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -75,6 +76,7 @@ class LockRulesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"leadership", "registration", "client", "lease"})
+    @Tag("wide")
     void the_next_leader_starts_only_after_a_slow_stop(String closed, Concord other) {
         var concord = store.client().timeout(Duration.ofSeconds(2)).connect();
         var lease = await().ignoreExceptions().until(() -> concord.leases().grant(HOUR), Lease::isAlive);
@@ -273,6 +275,7 @@ class LockRulesTest {
     }
 
     @Test
+    @Tag("wide")
     void the_log_has_each_lost_lock_and_registration() {
         var logger = Logger.getLogger("io.concord.client");
         var handler = new Handler() {

@@ -24,10 +24,12 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A client whose members or connections fall silent. Relays in front of one real server stand for the members. */
+@Tag("wide")
 class SilentMemberTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final String CANDIDACY = "POST /v1/elections/";

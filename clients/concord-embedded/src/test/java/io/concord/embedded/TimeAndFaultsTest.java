@@ -24,6 +24,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import javax.cache.configuration.MutableConfiguration;
 import javax.cache.expiry.CreatedExpiryPolicy;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The clock and the faults of a store. No test here waits for a time to live. */
@@ -209,6 +210,7 @@ class TimeAndFaultsTest {
     }
 
     @Test
+    @Tag("wide")
     void a_listener_hears_that_the_store_is_unavailable_and_back(Concord concord) {
         var states = new CopyOnWriteArrayList<ConnectionState>();
         concord.onConnectionState(states::add);

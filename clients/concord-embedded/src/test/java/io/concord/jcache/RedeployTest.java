@@ -29,12 +29,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.cache.Caching;
 import javax.management.ObjectName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An application that starts and stops in a running JVM, as in an application server, leaves nothing behind. */
 @ConcordTest
+@Tag("wide")
 class RedeployTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 

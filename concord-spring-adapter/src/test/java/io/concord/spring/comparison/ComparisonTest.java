@@ -32,6 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @ConcordTest
 @Tag("random")
 @Timeout(600)
+@Tag("boot-3")
 class ComparisonTest {
     private static final long SEED = Long.getLong("random.seed", 1);
     private static final int PROGRAMS = Integer.getInteger("comparison.programs", 60);

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Value;
@@ -79,6 +80,7 @@ class BorrowingTest {
 
     /** An instance that stops exchanging them loses its hits after some minutes. */
     @Test
+    @Tag("wide")
     void the_lists_of_tables_are_exchanged_while_the_pool_is_full(CapturedOutput log) throws SQLException {
         var pool = start(List.of(PoolUnderTest.Beans.class), "pool=HIKARI").bean(HikariDataSource.class);
         try (var only = pool.getConnection()) {

@@ -43,6 +43,7 @@ import org.springframework.util.function.SingletonSupplier;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 // Justification: NullAway does not know JUnit's initializers for a whole class.
 @SuppressWarnings("NullAway.Init")
+@Tag("boot-3")
 class SessionsTest {
     private static final String WIDTHS = "select width from shelf";
     private static final String SIGNS = "select text from sign";

@@ -29,6 +29,7 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,6 +51,7 @@ import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 import org.springframework.transaction.support.TransactionTemplate;
 
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("boot-3")
 class SetupTest {
     private static final String PRICE = "select price from product";
     private static final String RAISE = "update product set price = price + 1";
@@ -255,6 +257,7 @@ class SetupTest {
     }
 
     @Test
+    @Tag("wide")
     void an_outage_leaves_no_old_value() {
         var writer = start("concord.client.timeout-millis=2500");
         var reader = start("concord.client.timeout-millis=2500", "concord.cache.defaults.on-unavailable=stale");
@@ -275,6 +278,7 @@ class SetupTest {
     }
 
     @Test
+    @Tag("wide")
     void operators_see_the_tables_and_the_values_and_can_evict_a_table() {
         var shop = start();
         var query = "select price from product left join brand on true";

@@ -22,6 +22,7 @@ import java.util.UUID;
 import org.hibernate.KeyType;
 import org.hibernate.cfg.Configuration;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -29,6 +30,7 @@ import org.springframework.cache.interceptor.SimpleKey;
 
 /** An operator finds and reads the entries of Spring and Hibernate, shared and local. */
 @BesideSharedCluster
+@Tag("wide")
 class CacheSearchIT {
     private static final Duration PATIENCE = Duration.ofSeconds(90);
 

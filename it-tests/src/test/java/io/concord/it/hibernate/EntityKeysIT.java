@@ -37,6 +37,7 @@ import javax.cache.configuration.MutableConfiguration;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -50,6 +51,7 @@ import org.springframework.context.annotation.AnnotationConfigApplicationContext
 
 /** Entities of a real Hibernate, and their lazy parts, in keys and values. */
 @BesideSharedCluster
+@Tag("wide")
 class EntityKeysIT {
     private static final List<UnaryOperator<Object>> NESTINGS = List.of(
             key -> key, key -> new SimpleKey("de", key), key -> Map.of("all", List.of(Optional.of(key))), Box::new);

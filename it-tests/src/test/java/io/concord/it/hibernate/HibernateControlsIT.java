@@ -12,11 +12,13 @@ import java.util.List;
 import java.util.Map;
 import org.hibernate.SessionFactory;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An operator makes a row visible that was changed without Hibernate. */
 @BesideSharedCluster
+@Tag("wide")
 class HibernateControlsIT {
     @AutoClose
     private static final EmbeddedConcord STORE = EmbeddedConcord.start();

@@ -18,6 +18,7 @@ import java.util.Map;
 import javax.cache.configuration.MutableConfiguration;
 import org.hibernate.SessionFactory;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @BesideSharedCluster
 @ParameterizedClass
 @ValueSource(strings = {"shared", "local"})
+@Tag("wide")
 class HibernateFailuresIT {
     private static final Map<String, String> IMPATIENT =
             Map.of("concord.client.on-unavailable", "miss", "concord.client.timeout-millis", "300");

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import org.hibernate.engine.transaction.jta.platform.internal.NoJtaPlatform;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @BesideSharedCluster
 @ParameterizedClass
 @ValueSource(strings = {"shared", "local"})
+@Tag("wide")
 class HibernateSetupsIT {
     @AutoClose
     private static final EmbeddedConcord STORE = EmbeddedConcord.start();

@@ -22,6 +22,7 @@ import org.hibernate.CacheMode;
 import org.hibernate.Session;
 import org.hibernate.SessionFactory;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.AfterParameterizedClassInvocation;
 import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
@@ -37,6 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @ParameterizedClass
 @CsvSource({"shared,nonstrict-read-write", "shared,transactional", "local,read-write"})
 @SuppressWarnings("NullAway.Init")
+@Tag("wide")
 class HibernateTransactionsIT {
     @AutoClose
     private static final EmbeddedConcord STORE = EmbeddedConcord.start();

@@ -34,11 +34,13 @@ import org.hibernate.annotations.CacheConcurrencyStrategy;
 import org.hibernate.annotations.JdbcTypeCode;
 import org.hibernate.cfg.Configuration;
 import org.hibernate.type.SqlTypes;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** One instance gets rows of many types from the shared entries of another one. */
 @BesideSharedCluster
+@Tag("wide")
 class HibernateTypesIT {
     private final String database = "jdbc:h2:mem:" + UUID.randomUUID();
 

@@ -26,6 +26,7 @@ import org.hibernate.annotations.SoftDelete;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The target of a reference disappears or returns, and the row with the reference stays as it is. */
 @BesideSharedCluster
 @SuppressWarnings("NullAway.Init")
+@Tag("wide")
 class MissingTargetIT {
     @AutoClose
     private static final EmbeddedConcord STORE = EmbeddedConcord.start();

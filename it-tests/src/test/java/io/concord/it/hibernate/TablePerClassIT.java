@@ -24,11 +24,13 @@ import org.hibernate.annotations.CacheConcurrencyStrategy;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The elements of a collection have a table for each of their classes. */
 @BesideSharedCluster
 @SuppressWarnings("NullAway.Init")
+@Tag("wide")
 class TablePerClassIT {
     @AutoClose
     private static final EmbeddedConcord STORE = EmbeddedConcord.start();

@@ -10,11 +10,13 @@ import org.hibernate.SessionFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The cache keeps the row that a transaction has written, while that is the row in the database. */
 @BesideSharedCluster
 @SuppressWarnings("NullAway.Init")
+@Tag("wide")
 class WrittenRowsIT {
     @AutoClose
     private static final EmbeddedConcord STORE = EmbeddedConcord.start();

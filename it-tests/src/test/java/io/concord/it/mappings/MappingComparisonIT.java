@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.FieldSource;
 @BesideSharedCluster
 @Tag("random")
 @SuppressWarnings("NullAway.Init")
+@Tag("wide")
 class MappingComparisonIT {
     private static final long SEED = Long.getLong("random.seed", 1);
     private static final int TRANSACTIONS = 25;

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs the commands of the page History and its reference on a new store, and compares their output. A real shell reads each line, but
  * {@code bin/concord} only notes its arguments, and then runs in this JVM.
  */
+@Tag("wide")
 class HistoryPageTest {
     private static final Path PAGE = Path.of("../../docs/configuration/history.md");
     private static final Path REFERENCE = Path.of("../../docs/reference/history-reference.md");

@@ -16,11 +16,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code concord lock} and {@code concord elect}. */
+@Tag("wide")
 class GuardedCommandTest {
     private static final String LOST =
             "{\"code\":\"lock-lost\",\"effect\":\"refused\",\"detail\":\"the token 17 is not valid any more\"}";

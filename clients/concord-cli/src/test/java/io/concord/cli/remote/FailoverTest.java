@@ -21,12 +21,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Requests to several endpoints, some of which hang, close the connection, or are not Concord. */
+@Tag("wide")
 class FailoverTest {
     private static final String UNAVAILABLE =
             "{\"code\":\"cluster-not-ready\",\"effect\":\"unavailable\",\"detail\":\"the cluster has no leader\"}";

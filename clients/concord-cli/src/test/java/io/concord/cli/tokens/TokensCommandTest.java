@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -68,6 +69,7 @@ class TokensCommandTest {
     }
 
     @Test
+    @Tag("wide")
     void the_list_contains_all_pages_as_a_table_or_as_json() {
         // One more than a page has.
         var made = IntStream.rangeClosed(0, 1000)

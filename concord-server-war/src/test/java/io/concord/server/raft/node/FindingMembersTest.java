@@ -62,6 +62,7 @@ class FindingMembersTest {
 
     @ParameterizedTest
     @EnumSource(Way.class)
+    @Tag("wide")
     void a_member_that_returns_at_another_address_is_the_same_member(Way way) {
         IDS.forEach(id -> addresses.put(id, first(way, id)));
         tellDns();

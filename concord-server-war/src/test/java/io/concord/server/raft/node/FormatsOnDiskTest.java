@@ -17,9 +17,11 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The versions in which a new release writes logs and snapshots, before and after an upgrade is finished. */
+@Tag("wide")
 class FormatsOnDiskTest {
     private static final List<String> ALL = List.of("n1", "n2", "n3");
     private static final int SEGMENT_BYTES = 64 << 10;

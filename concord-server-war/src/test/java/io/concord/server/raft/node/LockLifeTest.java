@@ -27,9 +27,11 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that a lock outlives changes of the cluster: its holder keeps the token, and no other caller gets the lock. */
+@Tag("wide")
 class LockLifeTest {
     private static final List<String> ALL = List.of("n1", "n2", "n3");
     private static final LockName NIGHTLY = new LockName(LockName.Kind.LOCK, "nightly");

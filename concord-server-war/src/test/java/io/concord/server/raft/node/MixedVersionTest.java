@@ -22,12 +22,14 @@ import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Nodes of two releases in one cluster, on files of the older release. The newer release has a command and a version of every
  * format that the older one cannot read and would stop at.
  */
+@Tag("wide")
 class MixedVersionTest {
     private static final List<String> ALL = List.of("n1", "n2", "n3");
 

@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** In every {@link Form}, a program has the results, writes and rows that it has without a cache, and the loads of an {@link IdealCache}. */
 @Tag("random")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("boot-3")
 class FormComparisonTest {
     private static final long SEED = Long.getLong("random.seed", 1);
     private static final int PROGRAMS = Integer.getInteger("forms.programs", 1);

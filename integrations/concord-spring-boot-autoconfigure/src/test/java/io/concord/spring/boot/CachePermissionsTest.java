@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,6 +34,7 @@ class CachePermissionsTest {
     }
 
     @Test
+    @Tag("wide")
     void an_expired_token_is_an_outage_until_the_next_one(@TempDir Path secrets) throws IOException {
         var reader = company.start(company.tokenFor("prices", ALL)).load("prices", "tea", "old");
         var file = Files.writeString(secrets.resolve("token"), company.token("10s", "prices", ALL));

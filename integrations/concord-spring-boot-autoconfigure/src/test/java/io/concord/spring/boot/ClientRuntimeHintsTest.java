@@ -16,6 +16,7 @@ import org.springframework.cache.interceptor.SimpleKey;
 import org.springframework.cache.support.NullValue;
 import org.springframework.context.annotation.ImportRuntimeHints;
 
+@Tag("boot-3")
 class ClientRuntimeHintsTest {
     private final RuntimeHints hints = new RuntimeHints();
 

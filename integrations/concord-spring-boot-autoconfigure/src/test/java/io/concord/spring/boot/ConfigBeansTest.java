@@ -12,6 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.aop.support.AopUtils;
@@ -33,6 +34,7 @@ import org.springframework.context.annotation.Import;
 /** The beans of a running application while entries change. The build runs it with three versions of Spring Cloud. */
 @ConcordTest
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("boot-3")
 class ConfigBeansTest {
     private final ConfiguredShop shop;
 

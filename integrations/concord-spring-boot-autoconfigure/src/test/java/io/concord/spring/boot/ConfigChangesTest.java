@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,6 +30,7 @@ import org.springframework.context.ApplicationContext;
 /** Secrets, invalid commits and levels of the log in a running application, and entries that have no effect. */
 @ConcordTest
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("boot-3")
 class ConfigChangesTest {
     private final ConfiguredShop shop;
 

@@ -19,6 +19,7 @@ import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.BeanCreationException;
@@ -42,6 +43,7 @@ import org.springframework.context.annotation.Configuration;
 
 /** Applications that import their configuration from an embedded store. */
 @ConcordTest
+@Tag("boot-3")
 class ConfigImportTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Properties;
 import javax.cache.CacheManager;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -17,6 +18,7 @@ import org.springframework.boot.autoconfigure.AutoConfigurationPackage;
 import org.springframework.boot.test.context.assertj.AssertableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 
+@Tag("boot-3")
 class ConnectionTest {
     private static final String ENDPOINTS = "concord.client.endpoints";
 

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.concord.jcache.ConcordCachingProvider;
 import javax.cache.CacheManager;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.weaving.LoadTimeWeaverAware;
 import org.springframework.instrument.classloading.LoadTimeWeaver;
 
+@Tag("boot-3")
 class EarlyBeansTest {
     /** Starts before all other beans, like JPA's factory. */
     record Early(CacheManager manager) implements LoadTimeWeaverAware {

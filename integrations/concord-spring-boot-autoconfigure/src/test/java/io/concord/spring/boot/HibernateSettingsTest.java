@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.Optional;
 import javax.cache.CacheManager;
 import javax.cache.configuration.MutableConfiguration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,6 +23,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
 /** Hibernate's regions take {@code values} and {@code on-unavailable} from the same sources as Spring's caches. */
 @ConcordTest
+@Tag("boot-3")
 class HibernateSettingsTest {
     private static final String REGION = "com.acme.Book";
 

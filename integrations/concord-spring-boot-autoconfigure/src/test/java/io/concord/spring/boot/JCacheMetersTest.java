@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import javax.cache.Cache;
 import javax.cache.CacheManager;
 import javax.cache.configuration.MutableConfiguration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,6 +23,7 @@ import org.springframework.context.ApplicationContext;
 
 /** JHipster creates its caches through JCache, as Hibernate does, and groups their meters by the tag {@code name}. */
 @ConcordTest
+@Tag("boot-3")
 class JCacheMetersTest {
     private final ApplicationContextRunner application = Applications.withCaching()
             .withBean(SimpleMeterRegistry.class)

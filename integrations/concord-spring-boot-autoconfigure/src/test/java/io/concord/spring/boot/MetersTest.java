@@ -30,6 +30,7 @@ import org.springframework.cache.CacheManager;
 import org.springframework.context.annotation.Configuration;
 
 @ConcordTest
+@Tag("boot-3")
 class MetersTest {
     private final ConcordCachingProvider provider = new ConcordCachingProvider();
 

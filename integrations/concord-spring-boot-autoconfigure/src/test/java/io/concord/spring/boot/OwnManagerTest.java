@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -32,6 +33,7 @@ import org.springframework.context.annotation.Profile;
 
 /** An application keeps its own cache manager, and puts Concord behind it. */
 @ConcordTest
+@Tag("boot-3")
 class OwnManagerTest {
     private static final ThreadLocal<String> TENANT = ThreadLocal.withInitial(() -> "acme");
 

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.cache.interceptor.SimpleKey;
@@ -28,6 +29,7 @@ class PrivateCachesTest {
     }
 
     @Test
+    @Tag("wide")
     void no_file_log_or_backup_has_a_key_after_changes_an_outage_and_an_operators_visit() throws IOException {
         var one = company.start(token).load("logins", "secret-kept", "secret-iban");
         var other = company.start(token).load("logins", "secret-kept", "secret-iban");

@@ -11,12 +11,14 @@ import java.time.Duration;
 import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.cache.annotation.CacheEvict;
 import org.springframework.cache.annotation.Cacheable;
 
 /** Runs two instances of an application with the settings that the manual recommends. */
 @ConcordTest
+@Tag("boot-3")
 class RecommendedSettingsTest {
     private static final Pattern BLOCK = Pattern.compile("(?s)```properties\n(.*?)```");
 

@@ -21,14 +21,12 @@ import java.util.stream.Collectors;
 import javax.cache.CacheManager;
 import javax.cache.configuration.MutableConfiguration;
 import javax.cache.expiry.ModifiedExpiryPolicy;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.convert.DurationStyle;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.util.unit.DataSize;
 
 /** Two sources disagree on the settings of a cache. The winners are released, so the file with them never changes. */
-@Tag("wide")
 class SourceOrderTest {
     private static final Path RELEASED = Path.of("src/test/resources/source-order.txt");
 

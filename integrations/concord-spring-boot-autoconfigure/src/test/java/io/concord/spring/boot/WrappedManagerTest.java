@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -30,6 +31,7 @@ import org.springframework.context.annotation.Bean;
 
 /** Libraries for tracing wrap the bean of the cache manager, and tests replace it. */
 @ConcordTest
+@Tag("boot-3")
 class WrappedManagerTest {
     private final List<String> traced = new CopyOnWriteArrayList<>();
     private final ApplicationContextRunner plain = Applications.withCaching()

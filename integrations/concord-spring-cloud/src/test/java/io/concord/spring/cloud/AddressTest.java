@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -162,6 +163,7 @@ class AddressTest {
     }
 
     @Test
+    @Tag("wide")
     void a_server_with_tls_is_called_with_https(EmbeddedConcord store, Concord concord, @TempDir Path files)
             throws Exception {
         var keys = files.resolve("shop.p12").toString();

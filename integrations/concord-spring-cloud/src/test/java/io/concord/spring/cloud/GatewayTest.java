@@ -10,11 +10,13 @@ import io.concord.client.Instance;
 import io.concord.embedded.ConcordTest;
 import io.concord.embedded.EmbeddedConcord;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /** Tests Spring Cloud Gateway with its load balancer and its discovery locator, which creates a route for each service. */
 @ConcordTest
+@Tag("boot-3")
 class GatewayTest {
     @Test
     void routes_follow_the_services_after_a_start_without_the_cluster(EmbeddedConcord store, Concord concord)

@@ -35,6 +35,7 @@ import org.springframework.web.client.RestClient;
 
 /** Tests when an application is listed: by its readiness, by the choice of an operator, and while it stops. */
 @ConcordTest
+@Tag("boot-3")
 class ReadinessTest {
     private static final Map<String, Object> NO_DELAY = Map.of("concord.discovery.shutdown-delay-millis", 0);
 

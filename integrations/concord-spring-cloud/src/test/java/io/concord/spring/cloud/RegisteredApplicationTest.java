@@ -9,12 +9,14 @@ import io.concord.embedded.EmbeddedConcord;
 import java.net.URI;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /** Tests applications that register and find each other, without any code of their own. */
 @ConcordTest
+@Tag("boot-3")
 class RegisteredApplicationTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 

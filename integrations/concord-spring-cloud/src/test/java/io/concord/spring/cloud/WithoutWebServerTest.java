@@ -29,6 +29,7 @@ import org.springframework.cloud.client.serviceregistry.Registration;
  */
 @ConcordTest
 @Tag("wide")
+@Tag("boot-3")
 class WithoutWebServerTest {
     private static final String LEAST =
             "(test-)?classes|concord-(client|core|spring).*|(commons-logging|cache-api|micrometer-(observation|commons)"

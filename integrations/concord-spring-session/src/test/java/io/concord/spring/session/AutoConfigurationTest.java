@@ -44,6 +44,7 @@ import org.springframework.web.server.session.DefaultWebSessionManager;
 import org.springframework.web.server.session.WebSessionManager;
 
 @ConcordTest
+@Tag("boot-3")
 class AutoConfigurationTest {
     /** The auto-configurations of this module, and those of Boot for sessions. */
     private static final AutoConfigurations CONFIGURATIONS = AutoConfigurations.of(Stream.concat(

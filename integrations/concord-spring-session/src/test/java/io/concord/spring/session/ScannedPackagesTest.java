@@ -6,6 +6,7 @@ import io.concord.client.Concord;
 import io.concord.embedded.ConcordTest;
 import java.io.Serializable;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackage;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
@@ -13,6 +14,7 @@ import org.springframework.context.annotation.ComponentScan;
 import org.springframework.core.annotation.AnnotationAttributes;
 
 @ConcordTest
+@Tag("boot-3")
 class ScannedPackagesTest {
     record Cart(String item) implements Serializable {}
 

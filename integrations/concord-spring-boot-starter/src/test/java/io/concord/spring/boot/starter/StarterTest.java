@@ -6,6 +6,7 @@ import com.github.benmanes.caffeine.jcache.spi.CaffeineCachingProvider;
 import io.concord.jcache.ConcordCachingProvider;
 import io.concord.spring.ConcordCacheManager;
 import javax.cache.Caching;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -16,6 +17,7 @@ import org.springframework.core.io.ClassPathResource;
 import org.springframework.util.ClassUtils;
 
 /** Tests an application that depends only on the starter, so it has no health indicators and no meters. */
+@Tag("boot-3")
 class StarterTest {
     private static final String REGISTRATION = "META-INF/services/javax.cache.spi.CachingProvider";
 

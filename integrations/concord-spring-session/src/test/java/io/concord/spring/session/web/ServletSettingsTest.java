@@ -8,6 +8,7 @@ import io.concord.spring.session.ConcordSessionRepository;
 import jakarta.servlet.DispatcherType;
 import jakarta.servlet.http.HttpServletRequest;
 import java.net.http.HttpResponse;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -23,6 +24,7 @@ import org.springframework.web.client.RestClient;
 
 /** Tests Boot's properties. */
 @ConcordTest
+@Tag("boot-3")
 class ServletSettingsTest {
     @EnableAutoConfiguration
     @RestController

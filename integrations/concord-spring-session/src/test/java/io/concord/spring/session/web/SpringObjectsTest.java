@@ -13,6 +13,7 @@ import javax.naming.CommunicationException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,6 +33,7 @@ import org.springframework.security.web.SecurityFilterChain;
 @ConcordTest
 @Timeout(60)
 @SuppressWarnings("NullAway.Init")
+@Tag("boot-3")
 class SpringObjectsTest {
     private static IdentityProvider provider;
     private static Server server;

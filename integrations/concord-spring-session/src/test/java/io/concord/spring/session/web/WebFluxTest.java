@@ -9,6 +9,7 @@ import io.concord.spring.session.ConcordReactiveSessionRepository;
 import java.security.Principal;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -23,6 +24,7 @@ import org.springframework.web.server.WebSession;
 import reactor.core.publisher.Mono;
 
 @ConcordTest
+@Tag("boot-3")
 class WebFluxTest {
     @EnableAutoConfiguration
     @RestController
