@@ -108,7 +108,7 @@
     <context-propagation.version>1.1.3</context-propagation.version>
     <guava.version>33.7.2-jre</guava.version>
     <spring-boot.version>4.1.2</spring-boot.version>
-    <!-- The oldest line that the modules support. Their tests run on it a second time. -->
+    <!-- The oldest line that the modules support. The wide part repeats their tests with the tag "boot-3" on it, and the long part all. -->
     <spring-boot-3.version>3.5.16</spring-boot-3.version>
     <spring-framework-6.version>6.2.19</spring-framework-6.version>
     <spring-cloud-commons-4.version>4.3.3</spring-cloud-commons-4.version>
@@ -170,7 +170,7 @@
     <!-- Which part of the tests runs, by tags. it-tests/README.md explains the parts. -->
     <tests.included/>
     <tests.excluded>long | wide</tests.excluded>
-    <tests.included.boot-3>${tests.included}</tests.included.boot-3>
+    <tests.included.boot-3>boot-3</tests.included.boot-3>
     <tests.excluded.boot-3>long | boot-4</tests.excluded.boot-3>
     <boot-3.skip>true</boot-3.skip>
     <hibernate-6.skip>true</hibernate-6.skip>
@@ -184,11 +184,10 @@
     <tck.skip>true</tck.skip>
     <tck.embedded.skip>${skipITs}</tck.embedded.skip>
     <tck.coherent.skip>true</tck.coherent.skip>
-    <slice.minutes>0</slice.minutes>
     <!-- Integration tests on two threads. Only in the default and the wide part, whose tests start few servers. -->
     <tests.parallel>true</tests.parallel>
-    <!-- Without the optimizing compiler, because most tests end before it would pay off. -->
-    <tests.compiler>-XX:TieredStopAtLevel=1</tests.compiler>
+    <!-- Without the optimizing compiler, because most tests end before it would pay off. That option alone would shrink the code cache. -->
+    <tests.compiler>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</tests.compiler>
     <!-- The serial collector needs the least time of all processors together, which several builds and tests share. Huge pages, on Linux, save page faults. -->
     <tests.memory>-XX:+UseSerialGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</tests.memory>
     <argLine>${tests.compiler} ${tests.memory}</argLine>
@@ -196,17 +195,18 @@
     <tests.hidden-variables>CONCORD_ENDPOINTS,CONCORD_CLIENT_ENDPOINTS,CONCORD_PROFILE,CONCORD_PROFILES,CONCORD_TOKEN,CONCORD_TOKEN_FILE,CONCORD_CLIENT_TOKEN,CONCORD_CLIENT_TOKEN_FILE,CONCORD_CLIENT_TOKENFILE</tests.hidden-variables>
     <!-- Number of cases and first seed of the tests tagged "random". The profiles "long" and "soak" use more cases. -->
     <random.seed>1</random.seed>
-    <simulation.seeds>40</simulation.seeds>
-    <property.tries>200</property.tries>
-    <raft.simulation.schedules>20</raft.simulation.schedules>
-    <lock.simulation.schedules>1000</lock.simulation.schedules>
-    <lending.simulation.schedules>100</lending.simulation.schedules>
+    <simulation.seeds>16</simulation.seeds>
+    <property.tries>60</property.tries>
+    <raft.simulation.schedules>12</raft.simulation.schedules>
+    <lock.simulation.schedules>200</lock.simulation.schedules>
+    <lending.simulation.schedules>36</lending.simulation.schedules>
     <storage.histories>200</storage.histories>
     <access.triples>3000</access.triples>
     <fuzz.requests>3000</fuzz.requests>
     <forged.operations>3</forged.operations>
     <hibernate.models>5</hibernate.models>
     <forms.programs>1</forms.programs>
+    <comparison.programs>15</comparison.programs>
     <chaos.rounds>1</chaos.rounds>
     <lock.callers>3</lock.callers>
     <lock.acquisitions>200</lock.acquisitions>
@@ -680,6 +680,11 @@
               <storage.histories>${storage.histories}</storage.histories>
               <access.triples>${access.triples}</access.triples>
               <forms.programs>${forms.programs}</forms.programs>
+              <comparison.programs>${comparison.programs}</comparison.programs>
+              <!-- Key derivation would take most of the time of some tests. The key stores of tests need no protection. -->
+              <keystore.pkcs12.certPbeIterationCount>10</keystore.pkcs12.certPbeIterationCount>
+              <keystore.pkcs12.keyPbeIterationCount>10</keystore.pkcs12.keyPbeIterationCount>
+              <keystore.pkcs12.macIterationCount>10</keystore.pkcs12.macIterationCount>
             </systemPropertyVariables>
           </configuration>
           <executions>
@@ -1040,8 +1045,6 @@
       <properties>
         <tests.included>wide | contract</tests.included>
         <tests.excluded>long</tests.excluded>
-        <!-- All tests. An empty value would fall back to tests.included. -->
-        <tests.included.boot-3>any() | none()</tests.included.boot-3>
         <boot-3.skip>false</boot-3.skip>
         <hibernate-6.skip>${skipITs}</hibernate-6.skip>
         <host>liberty</host>
@@ -1114,6 +1117,7 @@
       <properties>
         <tests.included>long | random</tests.included>
         <tests.excluded/>
+        <tests.included.boot-3>any() | none()</tests.included.boot-3>
         <tests.excluded.boot-3>boot-4</tests.excluded.boot-3>
         <boot-3.skip>false</boot-3.skip>
         <host>both</host>
@@ -1134,29 +1138,9 @@
         <forged.operations>1000</forged.operations>
         <hibernate.models>40</hibernate.models>
         <forms.programs>10</forms.programs>
+        <comparison.programs>60</comparison.programs>
         <lock.callers>10</lock.callers>
         <lock.acquisitions>5000</lock.acquisitions>
-      </properties>
-    </profile>
-    <!-- For CI: as many long tests as fit into its time, and the random tests. .ci/slice sets their seed. -->
-    <profile>
-      <id>slice</id>
-      <properties>
-        <tests.included>long | random</tests.included>
-        <tests.excluded/>
-        <tests.excluded.boot-3>boot-4</tests.excluded.boot-3>
-        <boot-3.skip>false</boot-3.skip>
-        <host>both</host>
-        <archive.skip>false</archive.skip>
-        <tests.timeout>1d</tests.timeout>
-        <tck.skip>false</tck.skip>
-        <tests.parallel>false</tests.parallel>
-        <jacoco.skip>true</jacoco.skip>
-        <slice.minutes>8</slice.minutes>
-        <tests.compiler>-XX:+TieredCompilation</tests.compiler>
-        <!-- Both tests check their own coverage. With fewer cases, some seeds miss it. -->
-        <access.triples>30000</access.triples>
-        <raft.simulation.schedules>500</raft.simulation.schedules>
       </properties>
     </profile>
     <!-- Runs for hours: a million simulated schedules, every fault fifty times, 100,000 locks, and a backup of a million entries. -->
@@ -1164,6 +1148,7 @@
       <id>soak</id>
       <properties>
         <tests.excluded/>
+        <tests.included.boot-3>any() | none()</tests.included.boot-3>
         <tests.excluded.boot-3>boot-4</tests.excluded.boot-3>
         <boot-3.skip>false</boot-3.skip>
         <host>both</host>

@@ -135,17 +135,6 @@
       </resource>
     </resources>
     <plugins>
-      <plugin>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <systemPropertyVariables>
-            <!-- Key derivation would take most of the time. The key stores of tests need no protection. -->
-            <keystore.pkcs12.certPbeIterationCount>10</keystore.pkcs12.certPbeIterationCount>
-            <keystore.pkcs12.keyPbeIterationCount>10</keystore.pkcs12.keyPbeIterationCount>
-            <keystore.pkcs12.macIterationCount>10</keystore.pkcs12.macIterationCount>
-          </systemPropertyVariables>
-        </configuration>
-      </plugin>
       <!-- The DNS server of the tests, for the module it-tests. -->
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>

@@ -14,6 +14,8 @@
 
   <properties>
     <maven.deploy.skip>false</maven.deploy.skip>
+    <!-- Two processes, because many tests wait for timeouts. -->
+    <forkCount>2</forkCount>
   </properties>
 
   <dependencies>

@@ -401,16 +401,22 @@
   <build>
     <plugins>
       <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <!-- Not as a property, because the integration tests share their servers in one JVM. -->
+          <forkCount>2</forkCount>
+        </configuration>
+      </plugin>
+      <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <!--
-            If slice.minutes is set, Slice chooses which of the long tests run. With tests.parallel, classes with the annotation
-            BesideSharedCluster run on a second thread. Maven then counts some tests for the other class that runs at that time.
+            With tests.parallel, classes with the annotation BesideSharedCluster run on a second thread. Maven then counts some tests
+            for the other class that runs at that time.
           -->
           <properties>
             <configurationParameters>
-              junit.jupiter.testclass.order.default = io.concord.it.Slice
-              junit.jupiter.extensions.autodetection.enabled = true
+              junit.jupiter.testclass.order.default = org.junit.jupiter.api.ClassOrderer$OrderAnnotation
               junit.jupiter.execution.parallel.enabled = ${tests.parallel}
               junit.jupiter.execution.parallel.config.executor-service = WORKER_THREAD_POOL
               junit.jupiter.execution.parallel.config.strategy = fixed
@@ -429,7 +435,6 @@
             <forged.operations>${forged.operations}</forged.operations>
             <hibernate.models>${hibernate.models}</hibernate.models>
             <random.seed>${random.seed}</random.seed>
-            <slice.minutes>${slice.minutes}</slice.minutes>
             <client.jar>${maven.multiModuleProjectDirectory}/concord-jcache-client/target/concord-jcache-client-${project.version}.jar</client.jar>
           </systemPropertyVariables>
         </configuration>

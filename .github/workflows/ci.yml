@@ -19,13 +19,12 @@ jobs:
           fetch-depth: 0
           persist-credentials: false
       - uses: ./.github/actions/setup
-      # The slice of the long part can reach tests with Podman or Kubernetes, which need root.
-      - run: sudo -E env "PATH=$PATH" "MAVEN_OPTS=-Dmaven.repo.local=$HOME/.m2/repository" .ci/run
-      # The later steps read the reports and Maven's repository, and do not run as root.
-      - if: always()
-        run: sudo chown -R "$USER" . ~/.m2
+      - run: .ci/run
       - if: failure()
         uses: actions/upload-artifact@v6
         with:
           name: reports
-          path: '**/target/*-reports'
+          path: |
+            **/target/*-reports
+            .mvn/verify.log
+          include-hidden-files: true

@@ -33,8 +33,8 @@ jobs:
           persist-credentials: false
       - uses: ./.github/actions/setup
       # Each night has a new seed. A second attempt of a run keeps it.
-      # The groups containers and kubernetes need root.
-      - run: sudo -E env "PATH=$PATH" "MAVEN_OPTS=-Dmaven.repo.local=$HOME/.m2/repository" .ci/long ${{ matrix.group }} -Drandom.seed=${{ github.run_id }}
+      # The installation of programs, and the groups containers and kubernetes, need root.
+      - run: sudo -E env "PATH=$PATH:$CONDA/condabin" "MAVEN_OPTS=-Dmaven.repo.local=$HOME/.m2/repository" .ci/long ${{ matrix.group }} -Drandom.seed=${{ github.run_id }}
         timeout-minutes: 45
       # The later steps read the reports and Maven's repository, and do not run as root.
       - if: always()
@@ -43,4 +43,7 @@ jobs:
         uses: actions/upload-artifact@v6
         with:
           name: reports-${{ matrix.group }}
-          path: '**/target/*-reports'
+          path: |
+            **/target/*-reports
+            .mvn/verify.log
+          include-hidden-files: true

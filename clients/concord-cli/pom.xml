@@ -13,11 +13,6 @@
   <name>Concord command line</name>
   <description>The concord command: administration, backups, and a local cluster for development.</description>
 
-  <properties>
-    <!-- Two processes, because the tests mostly wait: for nodes to start, and for endpoints that do not respond. -->
-    <forkCount>2</forkCount>
-  </properties>
-
   <dependencies>
     <!-- Reads and checks audit logs with the code that writes them, and evaluates flags as the provider does. -->
     <dependency>

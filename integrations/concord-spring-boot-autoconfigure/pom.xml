@@ -204,6 +204,10 @@
             </goals>
             <configuration>
               <reportNameSuffix>spring-cloud-5.0.3</reportNameSuffix>
+              <!-- Runs in the same parts as the tests on Spring Boot 3. -->
+              <skip>${boot-3.skip}</skip>
+              <groups>${tests.included.boot-3}</groups>
+              <excludedGroups>long</excludedGroups>
               <includes>
                 <include>ConfigBeansTest</include>
               </includes>

@@ -14,8 +14,6 @@
   <description>Service discovery and registration for Spring Cloud.</description>
 
   <properties>
-    <!-- Many of these tests wait for timeouts, so two JVMs share them. -->
-    <forkCount>2</forkCount>
     <maven.deploy.skip>false</maven.deploy.skip>
     <spring-cloud-gateway.version>5.0.5</spring-cloud-gateway.version>
     <spring-cloud-gateway-4.version>4.3.5</spring-cloud-gateway-4.version>

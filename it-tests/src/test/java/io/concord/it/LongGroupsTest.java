@@ -64,9 +64,12 @@ class LongGroupsTest {
 
     @Test
     void a_group_has_either_unit_tests_or_integration_tests() {
-        assertThat(GROUPS).containsEntry("units", List.of()).containsEntry("tck", List.of());
+        assertThat(GROUPS)
+                .containsEntry("units", List.of())
+                .containsEntry("tck", List.of())
+                .containsEntry("spring-boot-3", List.of());
         assertThat(GROUPS).allSatisfy((name, entries) -> {
-            assertThat(name).matches("[a-z-]+");
+            assertThat(name).matches("[a-z0-9-]+");
             assertThat(String.join(" ", entries)).matches("(\\w+Test ?)*|(\\w+IT(#\\w+)? ?)+");
         });
     }
