@@ -31,12 +31,14 @@ import java.util.stream.IntStream;
 import javax.cache.configuration.MutableConfiguration;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.cache.Cache;
 
 /** Caches in a small store. */
+@Tag("wide")
 class EvictionTest {
     private static final CacheSettings TEN = CacheSettings.DEFAULTS.withMaxEntries(10);
 

@@ -18,10 +18,12 @@ import javax.cache.Caching;
 import javax.cache.configuration.MutableConfiguration;
 import javax.cache.spi.CachingProvider;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests which changes a listener gets from its own JVM and from another one. */
 @OnEmbeddedHost
+@Tag("wide")
 class CacheListenersIT {
     private static final int LINES = 300;
     private static final int OWN_WRITES = 200;

@@ -8,10 +8,12 @@ import jakarta.json.JsonObject;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the checkup that one node makes of all members. */
 @OnBothHosts
+@Tag("wide")
 class CheckupIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
 

@@ -3,12 +3,14 @@ package io.concord.it;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 /** Two instances of an application follow their configuration and a feature flag, which an operator changes by commands. */
 @OnEmbeddedHost
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("wide")
 class ConfigurationIT {
     private final ShopOperator operator;
     private final OtherJvm one;

@@ -21,12 +21,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A request gets the same answer by HTTP and over a standing connection. */
 @OnBothHosts
+@Tag("wide")
 class DoorsIT {
     private static final String INCREMENT = "{\"then\":[{\"op\":\"increment\",\"key\":\"NAME\"}]}";
     private static final String GET = "{\"then\":[{\"op\":\"get\",\"key\":\"NAME\"}]}";

@@ -13,6 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the requests that write many entries in one commit. */
 @OnBothHosts
+@Tag("wide")
 class ImportCopyMoveIT extends HistoryContract {
     ImportCopyMoveIT(Host host) {
         super(host);

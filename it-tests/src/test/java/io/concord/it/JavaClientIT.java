@@ -35,11 +35,13 @@ import java.util.spi.ToolProvider;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The Java client for the whole store, over HTTP and with the token of a writer. */
 @OnEmbeddedHost
+@Tag("wide")
 class JavaClientIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 

@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests requests for many entries over HTTP: pages of one revision from any node, streams, and deletion. */
 @OnBothHosts
+@Tag("wide")
 class RangesIT {
     private final Client n1;
     private final Client n2;

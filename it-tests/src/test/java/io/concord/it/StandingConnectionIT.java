@@ -43,10 +43,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the client's standing connections. They pass a proxy that counts the handshakes. */
 @OnBothHosts
+@Tag("wide")
 class StandingConnectionIT extends StandingClients {
     private static final String LOCK = "/v1/locks/standing";
     private static final int NEVER = Integer.MAX_VALUE;

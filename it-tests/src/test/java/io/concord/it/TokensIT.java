@@ -19,6 +19,7 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -124,6 +125,7 @@ class TokensIT {
     }
 
     @Test
+    @Tag("wide")
     void rotating_the_keys_under_load_fails_no_request() throws Exception {
         var old = create("n1", "\"name\":\"steady\",\"groups\":[\"concord-writer\"],\"lifetime\":\"1h\"");
         var stop = new AtomicBoolean();

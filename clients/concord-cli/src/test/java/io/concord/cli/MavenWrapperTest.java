@@ -11,10 +11,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The script {@code mvnw}, which downloads Maven if it is missing, also in an image with little more than a JDK. */
+@Tag("wide")
 class MavenWrapperTest {
     private static final String MAVEN = "apache-maven-9.9.9";
     private static final List<String> TOOLS =

@@ -32,6 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The rules of the page Coordination on the real server. {@code LockSimulationTest} checks them under faults. */
 @ConcordTest
+@Tag("wide")
 class LockRulesTest {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final Duration HOUR = Duration.ofHours(1);
@@ -76,7 +77,6 @@ class LockRulesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"leadership", "registration", "client", "lease"})
-    @Tag("wide")
     void the_next_leader_starts_only_after_a_slow_stop(String closed, Concord other) {
         var concord = store.client().timeout(Duration.ofSeconds(2)).connect();
         var lease = await().ignoreExceptions().until(() -> concord.leases().grant(HOUR), Lease::isAlive);
@@ -275,7 +275,6 @@ class LockRulesTest {
     }
 
     @Test
-    @Tag("wide")
     void the_log_has_each_lost_lock_and_registration() {
         var logger = Logger.getLogger("io.concord.client");
         var handler = new Handler() {

@@ -24,6 +24,7 @@ import javax.cache.CacheManager;
 import javax.cache.configuration.MutableConfiguration;
 import javax.cache.expiry.AccessedExpiryPolicy;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An operator evicts cached values and limits their age. */
@@ -44,6 +45,7 @@ class CacheControlsTest {
     }
 
     @Test
+    @Tag("wide")
     void each_eviction_reaches_shared_values_local_values_and_running_loads() {
         start(Values.LOCAL).leased();
         start(Values.SHARED);

@@ -33,6 +33,7 @@ import javax.cache.expiry.CreatedExpiryPolicy;
 import javax.cache.expiry.TouchedExpiryPolicy;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class LocalValuesTest {
@@ -366,6 +367,7 @@ class LocalValuesTest {
     }
 
     @Test
+    @Tag("wide")
     void the_log_names_a_cache_beyond_the_limit_of_a_cluster_without_notices() {
         var instance = start(LOCAL);
         instance.answers =

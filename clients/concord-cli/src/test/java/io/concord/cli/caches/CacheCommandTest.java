@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Properties;
 import java.util.stream.Stream;
 import javax.cache.configuration.MutableConfiguration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -135,6 +136,7 @@ class CacheCommandTest {
     }
 
     @Test
+    @Tag("wide")
     void a_mistyped_key_drops_all_local_values_only_in_a_script_or_after_a_yes() {
         var settings = new Properties();
         settings.setProperty("concord.client.timeout-millis", "30000");
@@ -158,6 +160,7 @@ class CacheCommandTest {
     }
 
     @Test
+    @Tag("wide")
     void get_says_only_that_a_private_cache_is_private() {
         var settings = new Properties();
         settings.setProperty("concord.client.timeout-millis", "30000");

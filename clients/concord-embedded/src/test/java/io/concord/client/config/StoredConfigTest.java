@@ -21,10 +21,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @ConcordTest
+@Tag("wide")
 class StoredConfigTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final String PREFIX = "config/shop/";

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.TestInstance;
 
 /** Nodes that are killed while clients write: three processes, over TCP and on disk. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("wide")
 class KilledNodesTest {
     /** Longer than the pause after which a node refuses writes. */
     private static final long PAUSE_NANOS = 3_000_000_000L;
@@ -79,7 +80,6 @@ class KilledNodesTest {
     }
 
     @Test
-    @Tag("wide")
     void no_acknowledged_write_is_lost_in_a_rolling_restart_under_load() throws IOException {
         for (var id : cluster.ids()) {
             try (var writes = new AcknowledgedWrites(cluster, "rolling-" + id, cluster.ids())) {

@@ -90,6 +90,7 @@ class MemberLifeTest {
     }
 
     @Test
+    @Tag("wide")
     void a_new_node_gets_a_snapshot_larger_than_any_message() throws IOException {
         try (var others = new NodeCluster("large-snapshot-test", 3)) {
             ALL.forEach(id -> others.start(id, config -> TestNodes.snapshotting(config, 1 << 20)));

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An application needs permissions only for its own caches, and survives the end of its token. */
+@Tag("wide")
 class CachePermissionsTest {
     private static final String[] ALL = {"read", "write", "delete"};
     private static final String TAGGED = "concord.cache.defaults.tags=catalog";
@@ -34,7 +35,6 @@ class CachePermissionsTest {
     }
 
     @Test
-    @Tag("wide")
     void an_expired_token_is_an_outage_until_the_next_one(@TempDir Path secrets) throws IOException {
         var reader = company.start(company.tokenFor("prices", ALL)).load("prices", "tea", "old");
         var file = Files.writeString(secrets.resolve("token"), company.token("10s", "prices", ALL));

@@ -8,11 +8,13 @@ import io.concord.embedded.EmbeddedConcord;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.annotation.Configuration;
 
+@Tag("wide")
 class ClientCredentialsTest {
     @Configuration(proxyBeanMethods = false)
     static class Shop {}

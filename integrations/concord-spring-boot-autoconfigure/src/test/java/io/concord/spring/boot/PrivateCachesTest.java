@@ -12,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.cache.interceptor.SimpleKey;
 
 /** The keys and values of a private cache stay in the application. */
+@Tag("wide")
 class PrivateCachesTest {
     private static final String EVICT = "/v1/caches/evict?namespace=logins&timeout=30s&";
 
@@ -29,7 +30,6 @@ class PrivateCachesTest {
     }
 
     @Test
-    @Tag("wide")
     void no_file_log_or_backup_has_a_key_after_changes_an_outage_and_an_operators_visit() throws IOException {
         var one = company.start(token).load("logins", "secret-kept", "secret-iban");
         var other = company.start(token).load("logins", "secret-kept", "secret-iban");

@@ -17,6 +17,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 /** Tests Spring Cloud Gateway with its load balancer and its discovery locator, which creates a route for each service. */
 @ConcordTest
 @Tag("boot-3")
+@Tag("wide")
 class GatewayTest {
     @Test
     void routes_follow_the_services_after_a_start_without_the_cluster(EmbeddedConcord store, Concord concord)

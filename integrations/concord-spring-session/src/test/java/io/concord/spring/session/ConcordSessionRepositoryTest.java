@@ -10,6 +10,7 @@ import io.concord.embedded.ConcordTest;
 import io.concord.embedded.EmbeddedConcord;
 import java.time.Duration;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @ConcordTest
@@ -50,6 +51,7 @@ class ConcordSessionRepositoryTest extends SessionContract {
     }
 
     @Test
+    @Tag("wide")
     void an_instance_that_starts_without_the_cluster_has_sessions_and_events_once_the_cluster_answers() {
         var events = new CopyOnWriteArrayList<>();
         var client = store.client().timeout(Duration.ofSeconds(2));

@@ -25,6 +25,7 @@ import org.springframework.web.client.RestClient;
 /** Tests Boot's properties. */
 @ConcordTest
 @Tag("boot-3")
+@Tag("wide")
 class ServletSettingsTest {
     @EnableAutoConfiguration
     @RestController

@@ -25,6 +25,7 @@ import reactor.core.publisher.Mono;
 
 @ConcordTest
 @Tag("boot-3")
+@Tag("wide")
 class WebFluxTest {
     @EnableAutoConfiguration
     @RestController
