@@ -19,7 +19,10 @@ record ServerRelease(Path war, Path classes, Path core) {
     private static final Duration BUILD_TIMEOUT = Duration.ofMinutes(10);
 
     /** The newest release. */
-    static final String LAST = "ba5cf01f";
+    static final String LAST = "6cdb2fb2";
+
+    /** The newest release of format level 6, whose backups have no tokens. */
+    static final String LEVEL_6 = "ba5cf01f";
 
     /** The newest release of format level 5, whose local caches evict with notices. */
     static final String LEVEL_5 = "7ade5f2c";
@@ -31,7 +34,7 @@ record ServerRelease(Path war, Path classes, Path core) {
     static final String LEVEL_3 = "fcd284b2";
 
     /** The releases whose client and adapter for Spring are built, too. */
-    private static final Set<String> WITH_CLIENT = Set.of(LAST, LEVEL_5, LEVEL_4, LEVEL_3);
+    private static final Set<String> WITH_CLIENT = Set.of(LAST, LEVEL_6, LEVEL_5, LEVEL_4, LEVEL_3);
 
     /** Returns the release that this build has installed. */
     static ServerRelease current() {

@@ -12,7 +12,15 @@ class SavedCopyTest {
     private static final Path RELEASED = Path.of("src/test/resources/golden/saved-copies");
 
     @ParameterizedTest
-    @CsvSource({"ff8d276a, 43", "4c0f927e, 79", "fcd284b2, 106", "9c29bd2f, 112", "7ade5f2c, 126", "ba5cf01f, 127"})
+    @CsvSource({
+        "ff8d276a, 43",
+        "4c0f927e, 79",
+        "fcd284b2, 106",
+        "9c29bd2f, 112",
+        "7ade5f2c, 126",
+        "ba5cf01f, 127",
+        "6cdb2fb2, 125"
+    })
     void the_copy_that_a_release_has_saved_is_found_and_read(String release, long revision) {
         var copy = new SavedCopy(RELEASED.resolve(release), "config/shop/");
 

@@ -1,0 +1,10 @@
+package io.concord.it;
+
+/** Format level 7 adds tokens to backups. Its data directory has the same kinds of entries as that of level 6. */
+@BesideSharedCluster
+class ReleasedLevel7DataIT extends ReleasedLevel6DataIT {
+    @Override
+    ReleasedData data() {
+        return new ReleasedData("6cdb2fb2");
+    }
+}
