@@ -42,6 +42,14 @@
       <artifactId>jakarta.servlet-api</artifactId>
       <scope>provided</scope>
     </dependency>
+    <!-- Provided: only the adapters for Jakarta EE load JtaTransactions. -->
+    <dependency>
+      <groupId>jakarta.transaction</groupId>
+      <artifactId>jakarta.transaction-api</artifactId>
+      <version>${transaction-api.version}</version>
+      <scope>provided</scope>
+      <optional>true</optional>
+    </dependency>
     <!-- Provided: only Hibernate loads the package io.concord.jcache.hibernate. -->
     <dependency>
       <groupId>org.hibernate.orm</groupId>

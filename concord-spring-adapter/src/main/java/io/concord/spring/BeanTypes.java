@@ -1,6 +1,6 @@
 package io.concord.spring;
 
-import io.concord.cache.internal.MethodTypes;
+import io.concord.cache.internal.EngineManager;
 import java.lang.System.Logger.Level;
 import java.lang.reflect.Proxy;
 import java.lang.reflect.Type;
@@ -30,7 +30,7 @@ record BeanTypes(Class<?> bean) implements Supplier<List<Type>> {
                     classesOf(beans, name)
                             .filter(type -> !isOfPlatform(type))
                             .map(BeanTypes::new)
-                            .forEach(manager.unwrap(MethodTypes.class)::declare);
+                            .forEach(EngineManager.of(manager)::declareTypes);
                 } catch (RuntimeException | LinkageError e) {
                     LOG.log(Level.DEBUG, "the class of bean '" + name + "' is unknown", e);
                 }

@@ -1,5 +1,6 @@
 package io.concord.spring;
 
+import io.concord.cache.internal.EngineManager;
 import io.concord.cache.internal.FrameworkSettings;
 import io.concord.jcache.api.ConcordCache;
 import io.concord.jcache.api.ConcordCaches;
@@ -359,7 +360,7 @@ public record CacheSettings(
             var all = new HashMap<>(others);
             timeToLive.ifPresent(time -> all.put("time-to-live", time.toString()));
             values.ifPresent(place -> all.put("values", place.name()));
-            manager.unwrap(FrameworkSettings.OfManager.class).checkDefaults(all);
+            EngineManager.of(manager).checkDefaults(all);
         }
     }
 

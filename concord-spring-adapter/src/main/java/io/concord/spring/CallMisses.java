@@ -1,6 +1,6 @@
 package io.concord.spring;
 
-import io.concord.cache.internal.MethodResults;
+import io.concord.cache.internal.LoadingThreads;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -51,9 +51,7 @@ final class CallMisses {
     /** Shows the result to the caches, because {@code unless} may keep it from them. */
     void returned(@Nullable Object value) {
         for (var miss : open) {
-            if (miss.cache().results instanceof MethodResults results) {
-                results.returned(miss.key(), value == null ? NullValue.INSTANCE : value, miss.stamp());
-            }
+            miss.cache().results.returned(miss.key(), value == null ? NullValue.INSTANCE : value, miss.stamp());
         }
     }
 

@@ -1,5 +1,6 @@
 package io.concord.spring;
 
+import io.concord.cache.internal.SkippedOperations;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -24,7 +25,9 @@ final class CallerContext {
 
     private final SingletonSupplier<List<TaskDecorator>> found;
     private final SkippedOperations failures = new SkippedOperations(
-            "a TaskDecorator has failed, so a cached method may lack its context", System::nanoTime);
+            System.getLogger(CallerContext.class.getName()),
+            "a TaskDecorator has failed, so a cached method may lack its context",
+            System::nanoTime);
 
     CallerContext(@Nullable BeanFactory beans) {
         found = SingletonSupplier.of(() -> find(beans));

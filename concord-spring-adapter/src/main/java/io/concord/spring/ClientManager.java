@@ -1,6 +1,6 @@
 package io.concord.spring;
 
-import io.concord.cache.internal.FrameworkSettings;
+import io.concord.cache.internal.EngineManager;
 import io.concord.jcache.ConcordCachingProvider;
 import io.concord.jcache.api.ConcordCache;
 import io.concord.jcache.api.ConcordCaches;
@@ -85,9 +85,9 @@ final class ClientManager {
         return cache;
     }
 
-    /** See {@link FrameworkSettings.OfManager#openLocal}. */
+    /** See {@link EngineManager#openLocal}. */
     ConcordCache<Object, Object> openLocal(String name, Map<String, String> settings, boolean statistics) {
-        var cache = manager.unwrap(FrameworkSettings.OfManager.class).openLocal(name, settings);
+        var cache = EngineManager.of(manager).openLocal(name, settings);
         created.add(cache);
         if (statistics) {
             manager.enableStatistics(name, true);
@@ -105,7 +105,7 @@ final class ClientManager {
                     .setExpiryPolicyFactory(expiry)
                     .setStatisticsEnabled(statistics)
                     .setManagementEnabled(statistics);
-            var cache = manager instanceof FrameworkSettings.OfManager own
+            var cache = manager instanceof EngineManager own
                     ? own.createCache(name, configuration, settings.atCreation())
                     : manager.createCache(name, configuration);
             created.add(cache);

@@ -1,6 +1,7 @@
 package io.concord.spring;
 
 import io.concord.cache.internal.ChangedCaches;
+import io.concord.cache.internal.LoadingThreads;
 import io.concord.jcache.api.CacheTransaction;
 import java.util.ArrayList;
 import java.util.List;

@@ -24,7 +24,7 @@ final class CommittedWrites extends TransactionAwareCacheDecorator {
         super(target);
         this.direct = cache;
         this.writes = cache.writes;
-        this.failing = failing || cache.methods.keepsPuts;
+        this.failing = failing || cache.methods.hasSharedPreset;
     }
 
     private static boolean delays() {
@@ -43,7 +43,7 @@ final class CommittedWrites extends TransactionAwareCacheDecorator {
             if (!put.isLoad()) {
                 expect(key, false);
             }
-            boolean mustStay = writes.cache().keepsPuts
+            boolean mustStay = writes.cache().hasSharedPreset
                     || (put.call() == null && writes.cache().results.keepsEntries());
             afterCommit("a put", () -> put, mustStay ? () -> put : eviction(key));
         } else {

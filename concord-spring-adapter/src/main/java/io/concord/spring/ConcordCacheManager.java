@@ -1,7 +1,7 @@
 package io.concord.spring;
 
 import io.concord.cache.internal.DirectCache;
-import io.concord.cache.internal.OutageSource;
+import io.concord.cache.internal.EngineManager;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CacheTransaction.Outcome;
 import io.concord.jcache.api.CachedResults;
@@ -111,7 +111,7 @@ public class ConcordCacheManager extends AbstractTransactionSupportingCacheManag
 
     private synchronized Outage outage() {
         if (outage == null) {
-            outage = OutageSource.of(getCacheManager().unwrap(ConcordCaches.class));
+            outage = EngineManager.outageOf(getCacheManager().unwrap(ConcordCaches.class));
         }
         return outage;
     }
@@ -221,7 +221,7 @@ public class ConcordCacheManager extends AbstractTransactionSupportingCacheManag
         return type.cast((DirectCache.Source) this::openDirect);
     }
 
-    private DirectCache openDirect(
+    private synchronized DirectCache openDirect(
             String name, Map<String, String> settings, @Nullable ToLongBiFunction<Object, Object> weigher) {
         given.addBuilt(name);
         var entries = client().openLocal(name, settings, given.hasStatistics());
@@ -277,7 +277,7 @@ public class ConcordCacheManager extends AbstractTransactionSupportingCacheManag
             evictAtEnd(transaction, tag, true);
         }
         for (var cache : opened.values()) {
-            cache.writes.directMisses().forget();
+            cache.calls.forgetAll();
             cache.methods.results.repeatTagEviction(tag);
         }
         // Only an open cache can remember the eviction.

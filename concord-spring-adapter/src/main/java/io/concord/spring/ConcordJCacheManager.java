@@ -1,6 +1,6 @@
 package io.concord.spring;
 
-import io.concord.cache.internal.OutageSource;
+import io.concord.cache.internal.EngineManager;
 import io.concord.jcache.api.ConcordCache;
 import io.concord.jcache.api.ConcordCaches;
 import io.concord.jcache.api.Eviction;
@@ -27,7 +27,7 @@ public class ConcordJCacheManager extends JCacheCacheManager {
 
     ConcordJCacheManager(ConcordCaches caches) {
         super(caches);
-        this.outage = OutageSource.of(caches);
+        this.outage = EngineManager.outageOf(caches);
     }
 
     @Override

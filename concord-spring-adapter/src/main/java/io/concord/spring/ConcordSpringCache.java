@@ -1,8 +1,8 @@
 package io.concord.spring;
 
-import io.concord.cache.internal.DirectMisses;
-import io.concord.cache.internal.LocalHits;
-import io.concord.jcache.api.CachedResults;
+import io.concord.cache.internal.DirectCalls;
+import io.concord.cache.internal.EngineCache;
+import io.concord.cache.internal.LoadingThreads;
 import io.concord.jcache.api.ConcordCache;
 import io.concord.jcache.api.EffectiveSetting;
 import io.concord.spi.Failures;
@@ -42,10 +42,11 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
     final MethodCache methods;
     final Writes writes;
     private final String name;
-    private final boolean declaresLoads;
 
-    /** Null unless the values are local, and a hit is neither verified nor checked against the database. */
-    final @Nullable LocalHits hits;
+    final DirectCalls calls;
+
+    /** Whether a hit may skip the context of its call. A verified hit needs it. */
+    final boolean hasPlainHits;
 
     private final Retrievals retrievals;
     private final UnwrappedAdvice unwrapped = new UnwrappedAdvice();
@@ -62,13 +63,11 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
     ConcordSpringCache(MethodCache methods, Executor continuations) {
         super(methods.settings.allowNullValues());
         this.methods = methods;
-        this.declaresLoads = methods.putAfterMissIsLoad;
         this.name = methods.entries.getName();
-        this.hits = methods.verifier == null && methods.results instanceof LocalHits.Source source
-                ? source.localHits()
-                : null;
-        this.writes = new Writes(methods, new DirectMisses(), this::storable, continuations);
-        this.retrievals = new Retrievals(methods, continuations);
+        this.calls = new DirectCalls(methods.results, methods);
+        this.hasPlainHits = methods.verifier == null;
+        this.writes = new Writes(methods, calls, this::storable, continuations);
+        this.retrievals = new Retrievals(methods, calls, continuations);
     }
 
     /** Tells the current call of a cache that a manager returns, and returns that cache. */
@@ -114,7 +113,7 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
 
     /** Returns how many changes failed after their transaction had committed. Each of them is logged. */
     public final long getFailuresAfterCommit() {
-        return methods.failuresAfterCommit.get();
+        return methods.failuresAfterCommit();
     }
 
     /** Returns how many wrong values {@link CacheSettings#verify} has found. */
@@ -124,34 +123,43 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
 
     /** Returns how many operations were skipped because their key cannot be stored. */
     public final long getUnsupportedKeys() {
-        return methods.unsupportedKeys.count();
+        return methods.unsupportedKeys();
     }
 
     /** Returns how many results were not stored, for example because the cache was full. */
     public final long getUnstoredResults() {
-        return methods.unstoredResults.count();
+        return methods.unstoredResults();
     }
 
     @Override
     protected @Nullable Object lookup(Object key) {
         var call = MethodCall.current();
         boolean isPlain = call == null ? FollowedLoads.current() == null : !call.ignoresHits();
-        var hit = isPlain && hits != null ? hits.find(key) : null;
-        var found = hit != null ? hit : read(call, key);
-        if (found != null) {
-            noteHit(key);
+        var hit = isPlain && hasPlainHits ? calls.find(key) : null;
+        if (hit != null) {
+            return hit;
+        }
+        var found = call == null ? readDirectly(key) : read(call, key);
+        if (found != null && call != null) {
+            calls.hit(key);
         }
         return found;
     }
 
-    /** After the thread has got a value in any way, its next put of the key is no declared load. */
-    private void noteHit(Object key) {
-        if (declaresLoads) {
-            writes.directMisses().hit(key);
+    private @Nullable Object readDirectly(Object key) {
+        var results = methods.in(null);
+        // With evictable=false, no put is a load.
+        boolean notesMiss = !results.keepsEntries() || methods.hasSharedPreset;
+        var found = notesMiss
+                ? calls.get(key, !Retrievals.isOnNonBlockingThread(), () -> results.get(key))
+                : results.get(key);
+        if (found == null) {
+            unwrapped.check(getName());
         }
+        return found;
     }
 
-    private @Nullable Object read(@Nullable MethodCall call, Object key) {
+    private @Nullable Object read(MethodCall call, Object key) {
         if (call instanceof HitReplay replay) {
             return replay.stored;
         }
@@ -164,27 +172,14 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
         }
         Object found = null;
         try {
-            found = call == null
-                    ? methods.in(null).get(key)
-                    : call.hitFilter(methods, key).apply(methods.in(call).get(key));
+            found = call.hitFilter(methods, key).apply(methods.in(call).get(key));
             return found;
         } finally {
             // An error handler may turn a failure into a miss.
             if (found == null) {
-                missed(call, key);
+                call.settleChanges();
+                call.missed(methods, key, methods.results.snapshotKey(key));
             }
-        }
-    }
-
-    private void missed(@Nullable MethodCall call, Object key) {
-        if (call != null) {
-            call.settleChanges();
-            call.missed(methods, key, methods.results.snapshotKey(key));
-            return;
-        }
-        unwrapped.check(getName());
-        if (!methods.results.keepsEntries() || methods.keepsPuts) {
-            writes.missed(key);
         }
     }
 
@@ -196,15 +191,14 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
     @Override
     @SuppressWarnings("unchecked")
     public <T> @Nullable T get(Object key, Callable<T> valueLoader) {
-        noteHit(key);
+        calls.hit(key);
         try {
             var call = MethodCall.current();
             var check = HitCheck.sample(methods, key, call);
-            Supplier<Object> loader = () -> loaded(valueLoader);
+            var results = methods.in(call);
             return (T) fromStoreValue(
                     check == null
-                            ? Refreshes.afterRead(
-                                    methods, call, key, methods.in(call).get(key, loader), loader)
+                            ? results.get(key, () -> loaded(valueLoader))
                             : verified(call, check, key, valueLoader));
         } catch (LoadFailure e) {
             throw new ValueRetrievalException(key, valueLoader, e.getCause());
@@ -215,7 +209,9 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
     Object readOrLoad(Object key, Callable<Object> loader) {
         try {
             var check = HitCheck.sample(methods, key, null);
-            return check == null ? methods.in(null).get(key, () -> loaded(loader)) : verified(null, check, key, loader);
+            return check == null
+                    ? methods.in(null).withoutRefreshes().get(key, () -> loaded(loader))
+                    : verified(null, check, key, loader);
         } catch (LoadFailure e) {
             throw Stages.unchecked(Objects.requireNonNull(e.getCause()));
         }
@@ -223,7 +219,7 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
 
     private Object verified(@Nullable MethodCall call, HitCheck check, Object key, Callable<?> loader) {
         var hasRun = new AtomicBoolean();
-        var stored = methods.in(call).get(key, () -> {
+        var stored = methods.in(call).withoutRefreshes().get(key, () -> {
             hasRun.set(true);
             return loaded(loader);
         });
@@ -260,7 +256,7 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
     // Justification: only Spring's interceptor can get null instead of a future. Other callers need no check.
     @SuppressWarnings("NullAway")
     public CompletableFuture<?> retrieve(Object key) {
-        noteHit(key);
+        calls.hit(key);
         if (MethodCall.current() instanceof HitReplay replay) {
             return CompletableFuture.completedFuture(toValueWrapper(replay.stored));
         }
@@ -273,7 +269,7 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
     @Override
     @SuppressWarnings("unchecked")
     public <T> CompletableFuture<T> retrieve(Object key, Supplier<CompletableFuture<T>> valueLoader) {
-        noteHit(key);
+        calls.hit(key);
         if (MethodCall.current() == null) {
             unwrapped.check(getName());
         }
@@ -308,7 +304,7 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
     }
 
     private Object storable(Object key, @Nullable Object value) {
-        if (value == null && !isAllowNullValues() && !methods.keepsPuts) {
+        if (value == null && !isAllowNullValues() && !methods.hasSharedPreset) {
             evict(key);
         }
         return toStoreValue(value);
@@ -321,13 +317,13 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
      * @throws IllegalArgumentException if there are more than 8 tags in all, or one of them is not 1 to 128 bytes of UTF-8
      */
     public void putTagged(Object key, @Nullable Object value, Set<String> tags) {
-        writes.directMisses().forget(key);
+        calls.forget(key);
         var stored = storable(key, value);
         var put = methods.awaited(forDirectPut().put(key, stored, tags), false);
         methods.observedWait().run(() -> Stages.join(put));
     }
 
-    private CachedResults forDirectPut() {
+    private EngineCache forDirectPut() {
         methods.watchDirectPut(false);
         return methods.in(MethodCall.current()).forDirectPuts();
     }
@@ -335,12 +331,11 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
     /** With shared values, it fails in an outage whatever the settings are: only the cluster can tell that no other value is stored. */
     @Override
     public @Nullable ValueWrapper putIfAbsent(Object key, @Nullable Object value) {
-        if (value == null && !isAllowNullValues() && methods.keepsPuts) {
+        if (value == null && !isAllowNullValues() && methods.hasSharedPreset) {
             // Redis only reads in this case.
             return get(key);
         }
-        writes.directMisses().forget(key);
-        return toValueWrapper(Stages.join(forDirectPut().putIfAbsent(key, toStoreValue(value))));
+        return toValueWrapper(Stages.join(calls.putIfAbsent(forDirectPut(), key, toStoreValue(value))));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.concord.spring;
 
+import io.concord.cache.internal.LoadingThreads;
 import io.concord.spring.DatabaseFollower.Basis;
 import io.concord.spring.DatabaseFollower.Load;
 import java.util.OptionalLong;

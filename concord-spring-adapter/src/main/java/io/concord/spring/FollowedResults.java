@@ -2,6 +2,9 @@ package io.concord.spring;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.concord.cache.internal.EngineCache;
+import io.concord.cache.internal.ForwardingCache;
+import io.concord.cache.internal.LocalHits;
 import io.concord.jcache.api.CachedResults;
 import io.concord.jcache.api.CallContext;
 import io.concord.spring.DatabaseFollower.Basis;
@@ -20,18 +23,41 @@ import org.jspecify.annotations.Nullable;
  */
 // Justification: the stages complete with null for a miss.
 @SuppressWarnings("NullAway")
-record FollowedResults(
-        CachedResults stored,
-        FollowedValues values,
-        @Nullable Call call) implements CachedResults {
+final class FollowedResults extends ForwardingCache {
+    private final CachedResults stored;
+    private final FollowedValues values;
+    private final @Nullable Call call;
+
     /** A call that wants to know whether such a cache has answered it. It learns that on its own thread. */
     interface Call {
         void followedHit();
     }
 
+    FollowedResults(CachedResults stored, FollowedValues values, @Nullable Call call) {
+        super(stored);
+        this.stored = stored;
+        this.values = values;
+        this.call = call;
+    }
+
     @Override
-    public CachedResults in(CallContext context) {
+    protected EngineCache around(CachedResults view) {
+        return new FollowedResults(view, values, call);
+    }
+
+    @Override
+    public EngineCache in(CallContext context) {
         return new FollowedResults(stored.in(context), values, context instanceof Call own ? own : null);
+    }
+
+    @Override
+    public @Nullable LocalHits localHits() {
+        return null;
+    }
+
+    @Override
+    public @Nullable Object peek(Object key) {
+        return get(key);
     }
 
     /** A cluster that is too old would share the values. */
@@ -133,6 +159,11 @@ record FollowedResults(
     }
 
     @Override
+    public CompletionStage<?> put(Object key, Object value, Set<String> tags, long stamp) {
+        return put(key, value, tags);
+    }
+
+    @Override
     public CompletionStage<?> fillOrEvict(Object key, Object value, long stamp) {
         return put(key, value, Set.of());
     }
@@ -143,68 +174,13 @@ record FollowedResults(
         return completedFuture(get(key));
     }
 
+    @Override
+    public CompletionStage<@Nullable Object> putIfAbsent(Object key, Object value, long stamp) {
+        return putIfAbsent(key, value);
+    }
+
     private void refusePut() {
         values.explain("the tables behind a put are unknown. Load with @Cacheable or get(key, loader), or set"
                 + " follow-database=false for this cache");
-    }
-
-    @Override
-    public boolean isLocal() {
-        return stored.isLocal();
-    }
-
-    @Override
-    public CompletionStage<?> whenReady() {
-        return stored.whenReady();
-    }
-
-    @Override
-    public void countLoad(long sinceNanos) {
-        stored.countLoad(sinceNanos);
-    }
-
-    @Override
-    public long stamp() {
-        return stored.stamp();
-    }
-
-    @Override
-    public Supplier<@Nullable Object> snapshotKey(Object key) {
-        return stored.snapshotKey(key);
-    }
-
-    @Override
-    public CompletionStage<Boolean> evict(Object key) {
-        return stored.evict(key);
-    }
-
-    @Override
-    public CompletionStage<Boolean> clear() {
-        return stored.clear();
-    }
-
-    @Override
-    public void expectChange(@Nullable Object key, boolean isCertain) {
-        stored.expectChange(key, isCertain);
-    }
-
-    @Override
-    public CompletionStage<?> beforeTagEviction() {
-        return stored.beforeTagEviction();
-    }
-
-    @Override
-    public void repeatTagEviction(String tag) {
-        stored.repeatTagEviction(tag);
-    }
-
-    @Override
-    public void evictTagLater(String tag) {
-        stored.evictTagLater(tag);
-    }
-
-    @Override
-    public CompletionStage<?> flush() {
-        return stored.flush();
     }
 }

@@ -1,12 +1,9 @@
 package io.concord.spring;
 
-import io.concord.cache.internal.Availability;
-import io.concord.cache.internal.CommitSteps;
 import io.concord.cache.internal.DatabaseSession;
-import io.concord.cache.internal.KeptPuts;
-import io.concord.cache.internal.LocalHits;
-import io.concord.cache.internal.MethodTypes;
-import io.concord.cache.internal.Refresh;
+import io.concord.cache.internal.EngineCache;
+import io.concord.cache.internal.EngineManager;
+import io.concord.cache.internal.FailurePolicy;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CacheTransaction.Outcome;
 import io.concord.jcache.api.CachedResults;
@@ -15,10 +12,6 @@ import io.concord.jcache.api.ConcordCache;
 import io.concord.jcache.api.DerivedValue;
 import io.concord.jcache.api.HitVerifier;
 import io.concord.jcache.api.Outage;
-import io.concord.jcache.api.RefusedException;
-import io.concord.jcache.api.UndecodableException;
-import io.concord.jcache.api.UnsupportedKeyException;
-import io.concord.spi.Failures;
 import java.lang.System.Logger.Level;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
@@ -27,29 +20,18 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.ToLongBiFunction;
-import javax.cache.integration.CacheWriterException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cache.support.NullValue;
 
-/** One cache of the client with its settings. They decide which failures a caller sees, and whether it waits for a write. */
-final class MethodCache implements Availability.Policy, ObservedWait.Source, DatabaseSession.Source {
+/** One cache of the client with Spring's settings. It is the context of direct calls, which use the transaction of their thread. */
+final class MethodCache extends FailurePolicy implements ObservedWait.Source, DatabaseSession.Source {
     private static final System.Logger LOG = System.getLogger(MethodCache.class.getName());
-    final SkippedOperations unsupportedKeys;
-    final SkippedOperations unstoredResults;
-    final AtomicLong failuresAfterCommit = new AtomicLong();
     final ConcordCache<Object, Object> entries;
     final CacheSettings settings;
-    final CachedResults results;
-
-    /** Like {@link #results}, without the checks of {@code follow-database}. */
-    final CachedResults stored;
-
-    final boolean putAfterMissIsLoad;
-    final boolean keepsPuts;
+    final EngineCache results;
+    final boolean hasSharedPreset;
     final boolean refreshes;
 
     /** Null unless hits are verified. */
@@ -59,17 +41,15 @@ final class MethodCache implements Availability.Policy, ObservedWait.Source, Dat
     final @Nullable DatabaseFollower follower;
 
     /** Null without {@code preset=shared}. */
-    final @Nullable MethodTypes types;
+    final @Nullable EngineManager types;
 
     private final String name;
-    private final Availability availability;
     private final AtomicBoolean hasWarnedOfRollback = new AtomicBoolean();
 
     private final List<MethodCache> alone = List.of(this);
 
     private final TagResolver resolver;
     private final ObservedWait.Registry observations;
-    private final @Nullable ToLongBiFunction<Object, Object> weigher;
 
     /** The application's code that a cache calls. */
     record Hooks(
@@ -79,39 +59,46 @@ final class MethodCache implements Availability.Policy, ObservedWait.Source, Dat
             ObservedWait.Registry observations) {}
 
     MethodCache(ConcordCache<Object, Object> entries, CacheSettings settings, Outage outage, Hooks hooks) {
+        super(
+                entries.getName(),
+                entries.resultMode(settings.values(), settings.outageChoice()),
+                outage,
+                optionsOf(settings, hooks.weigher()));
         this.name = entries.getName();
-        this.availability =
-                new Availability(name, entries.resultMode(settings.values(), settings.outageChoice()), outage);
         this.entries = entries;
         this.settings = settings;
 
         this.resolver = hooks.resolver();
-        this.weigher = hooks.weigher();
+
         this.observations = hooks.observations();
         this.follower = settings.followDatabase() ? hooks.follower() : null;
-        this.unsupportedKeys = new SkippedOperations("cache '" + name + "': a call is not cached", System::nanoTime);
-        this.unstoredResults = new SkippedOperations("cache '" + name + "': a result is not cached", System::nanoTime);
         settings.staleMaxAge().ifPresent(entries::staleMaxAgeByDefault);
-        this.stored = entries.results(this);
-        this.keepsPuts = KeptPuts.in(stored);
-        this.refreshes = stored instanceof Refresh.Source own && own.refreshes();
+        var stored = EngineCache.of(entries.results(this));
+        this.hasSharedPreset = stored.hasSharedPreset();
+        this.refreshes = stored.refreshes();
         this.verifier = settings.verify() > 0 ? stored.verifier() : null;
-        this.types = keepsPuts ? entries.getCacheManager().unwrap(MethodTypes.class) : null;
-        this.results = follower == null ? stored : followed(follower);
-        this.putAfterMissIsLoad = results instanceof LocalHits.Source source && source.putAfterMissIsLoad();
-        if (weigher != null
+        this.types = hasSharedPreset ? EngineManager.of(entries.getCacheManager()) : null;
+        this.results = follower == null ? stored : followed(stored, follower);
+        if (hooks.weigher() != null
                 && (stored.localState().isEmpty()
                         || settings.asAppliedBy(entries).eviction().maxBytes().orElse(0L) == 0)) {
             LOG.log(Level.WARNING, "the weigher of cache '" + name + "' needs values=local and a max-size");
         }
     }
 
-    @Override
-    public Availability availability() {
-        return availability;
+    private static Options optionsOf(CacheSettings settings, @Nullable ToLongBiFunction<Object, Object> weigher) {
+        return new Options(
+                "cache",
+                settings.onIncompatibleValue() == Fallback.MISS
+                        ? Tolerance.UNSUPPORTED_KEYS_AND_UNDECODABLE_VALUES
+                        : Tolerance.UNSUPPORTED_KEYS,
+                settings.awaitWrites(),
+                weigher == null
+                        ? null
+                        : (key, value) -> value instanceof NullValue ? 1 : weigher.applyAsLong(key, value));
     }
 
-    private CachedResults followed(DatabaseFollower own) {
+    private EngineCache followed(EngineCache stored, DatabaseFollower own) {
         var state = stored.localState()
                 .orElseThrow(
                         () -> new IllegalStateException(
@@ -132,7 +119,7 @@ final class MethodCache implements Availability.Policy, ObservedWait.Source, Dat
     }
 
     /** @param call null for a direct use of the cache, whose context is that of its thread */
-    CachedResults in(@Nullable CallContext call) {
+    EngineCache in(@Nullable CallContext call) {
         if (call != null) {
             return results.in(call);
         }
@@ -143,15 +130,12 @@ final class MethodCache implements Availability.Policy, ObservedWait.Source, Dat
         return results;
     }
 
-    /** See {@link Refresh.Source#claimRefresh}. */
-    @Nullable Refresh claimRefresh(@Nullable CallContext call, Object key) {
-        return refreshes ? Refresh.claim(call == null ? stored : stored.in(call), key) : null;
-    }
-
     /** Call it for a direct put. The log tells once that a rollback has discarded one. */
     void watchDirectPut(boolean isDelayed) {
         var transaction = hasWarnedOfRollback.get() ? null : DatabaseWork.transaction();
-        if (transaction == null || keepsPuts || (!isDelayed && (transaction.isReadOnly() || results.keepsEntries()))) {
+        if (transaction == null
+                || hasSharedPreset
+                || (!isDelayed && (transaction.isReadOnly() || results.keepsEntries()))) {
             return;
         }
         transaction.atEnd(hasWarnedOfRollback, outcome -> {
@@ -178,24 +162,17 @@ final class MethodCache implements Availability.Policy, ObservedWait.Source, Dat
         }
     }
 
-    private CachedResults within(CacheTransaction transaction) {
-        return stored.in(new CallContext.Fixed(transaction, OptionalLong.empty(), null, false, false));
+    private EngineCache within(CacheTransaction transaction) {
+        return results.in(new CallContext.Fixed(transaction, OptionalLong.empty(), null, false, false));
     }
 
-    /** See {@link CommitSteps#evictAtEnd}. */
+    /** See {@link EngineCache#evictAtEnd}. */
     void evictAtEnd(CacheTransaction transaction, @Nullable Object key) {
-        if (within(transaction) instanceof CommitSteps steps) {
-            steps.evictAtEnd(key);
-        }
-    }
-
-    /** See {@link CommitSteps#whenReachable}. */
-    CompletionStage<?> whenReachable() {
-        return stored instanceof CommitSteps steps ? steps.whenReachable() : stored.whenReady();
+        within(transaction).evictAtEnd(key);
     }
 
     boolean failsChangesInOutage() {
-        return settings.awaitWrites() && availability.failsChanges();
+        return settings.awaitWrites() && availability().failsChanges();
     }
 
     @Override
@@ -205,7 +182,7 @@ final class MethodCache implements Availability.Policy, ObservedWait.Source, Dat
 
     /** Waits for a recent stamp, so that a put does not take an old change for a race. */
     void refreshStamp() {
-        if (settings.awaitWrites() && !keepsPuts) {
+        if (settings.awaitWrites() && !hasSharedPreset) {
             results.refreshStamp().toCompletableFuture().join();
         }
     }
@@ -226,11 +203,6 @@ final class MethodCache implements Availability.Policy, ObservedWait.Source, Dat
     }
 
     @Override
-    public boolean isLoading() {
-        return LoadingThreads.isActive();
-    }
-
-    @Override
     public ObservedWait observedWait() {
         return settings.awaitWrites() ? observations.waitFor(name, results.isLocal()) : ObservedWait.NONE;
     }
@@ -246,92 +218,5 @@ final class MethodCache implements Availability.Policy, ObservedWait.Source, Dat
         var plain = DerivedValue.plain(value);
         all.addAll(resolver.tags(name, key, plain instanceof NullValue ? null : plain));
         return all;
-    }
-
-    @Override
-    public OptionalLong weight(Object key, Object value) {
-        return weigher == null
-                ? OptionalLong.empty()
-                : OptionalLong.of(value instanceof NullValue ? 1 : weigher.applyAsLong(key, value));
-    }
-
-    @Override
-    public boolean isMiss(Throwable failure) {
-        if (failure instanceof UnsupportedKeyException) {
-            unsupportedKeys.record(failure);
-            return true;
-        }
-        if (failure instanceof UndecodableException) {
-            return settings.onIncompatibleValue() == Fallback.MISS;
-        }
-        return availability.toleratesRead(failure);
-    }
-
-    @Override
-    public void notStored(Throwable failure) {
-        if (!isMiss(failure)) {
-            unstoredResults.record(failure);
-        }
-    }
-
-    /** Returns a put that does not fail if the value could not be stored for such a cause, and the old value is gone. */
-    CompletionStage<?> tolerating(CompletionStage<?> put, Class<? extends Throwable> causes) {
-        return put.handle((done, failure) -> {
-            if (failure != null) {
-                var cause = Failures.cause(failure);
-                if (keepsPuts || !causes.isInstance(cause) || concernsCaller(cause)) {
-                    throw Stages.unchecked(cause);
-                }
-                notStored(cause);
-            }
-            return true;
-        });
-    }
-
-    private static boolean concernsCaller(Throwable cause) {
-        return Outage.isUnavailable(cause)
-                || cause instanceof CacheWriterException
-                || (cause instanceof RefusedException refused
-                        && Set.of("forbidden", "unauthorized", "token-revoked").contains(refused.code()));
-    }
-
-    @Override
-    public CompletionStage<?> atTransactionEnd(CompletionStage<?> write) {
-        return awaited(write, false).exceptionally(failure -> {
-            if (!availability.toleratesRead(failure)) {
-                failedAfterCommit("an eviction", failure);
-            }
-            return false;
-        });
-    }
-
-    void failedAfterCommit(String what, Throwable failure) {
-        failuresAfterCommit.incrementAndGet();
-        LOG.log(
-                Level.WARNING,
-                "cache '" + name + "': " + what
-                        + " failed after its call or transaction had ended; the cache may hold an old value",
-                Failures.cause(failure));
-    }
-
-    /**
-     * Returns the stage that the caller of a write waits for. It completes with whether the write is known to have returned true.
-     *
-     * @param always whether to ignore {@link CacheSettings#awaitWrites}
-     */
-    CompletionStage<Boolean> awaited(CompletionStage<?> write, boolean always) {
-        var waits = (always || settings.awaitWrites()) && !availability.skipsChanges();
-        var ended = write.handle((result, failure) -> {
-            if (failure != null && (!isMiss(Failures.cause(failure)) || availability.failsChange(failure))) {
-                if (waits) {
-                    throw Stages.unchecked(Failures.cause(failure));
-                }
-                if (!availability.note(failure)) {
-                    unstoredResults.record(Failures.cause(failure));
-                }
-            }
-            return result instanceof Boolean found && found;
-        });
-        return waits ? ended : CompletableFuture.completedFuture(false);
     }
 }

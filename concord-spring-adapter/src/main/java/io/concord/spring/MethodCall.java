@@ -1,6 +1,7 @@
 package io.concord.spring;
 
 import io.concord.cache.internal.DatabaseSession;
+import io.concord.cache.internal.LoadingThreads;
 import io.concord.cache.internal.Refresh;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CallContext;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
@@ -108,7 +110,7 @@ class MethodCall implements MethodChanges.Call, CallContext, DatabaseSession.Sou
         caches = cache.appendedTo(caches);
         if (cache.types != null) {
             // The search among the beans does not find every method.
-            cache.types.declare(method().storedTypes);
+            cache.types.declareTypes(method().storedTypes);
         }
     }
 
@@ -385,7 +387,9 @@ class MethodCall implements MethodChanges.Call, CallContext, DatabaseSession.Sou
         var claimed = Objects.requireNonNullElseGet(refreshes, ConcurrentLinkedQueue<Refresh>::new);
         refreshes = claimed;
         return found -> {
-            var refresh = found == null || found instanceof Throwable ? null : cache.claimRefresh(this, key);
+            var refresh = found == null || found instanceof Throwable
+                    ? null
+                    : cache.in(this).claimRefresh(key);
             if (refresh == null) {
                 return verifying.apply(found);
             }
@@ -411,11 +415,28 @@ class MethodCall implements MethodChanges.Call, CallContext, DatabaseSession.Sou
         }
         for (var each = claimed.poll(); each != null; each = claimed.poll()) {
             if (hasSucceeded && run().hasBegun) {
-                Refreshes.succeed(each);
+                succeed(each);
             } else {
                 each.postpone();
             }
         }
+    }
+
+    /** A decorator can delay the method's put until the commit. */
+    private static void succeed(Refresh refresh) {
+        var transaction = DatabaseWork.transaction();
+        if (transaction == null || transaction.isEnding()) {
+            refresh.succeed();
+            return;
+        }
+        transaction.atEnd(refresh, outcome -> {
+            if (outcome == CacheTransaction.Outcome.COMMITTED) {
+                refresh.succeed();
+            } else {
+                refresh.cancel();
+            }
+            return CompletableFuture.completedFuture(outcome);
+        });
     }
 
     private UnaryOperator<@Nullable Object> verifying(MethodCache cache, Object key) {

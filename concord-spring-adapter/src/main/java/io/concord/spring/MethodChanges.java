@@ -144,7 +144,7 @@ final class MethodChanges {
         return CompletableFuture.allOf(call.caches().stream()
                 .filter(MethodCache::failsChangesInOutage)
                 .filter(cache -> cache.results.isLocal() || asked.add(cache.entries.getCacheManager()))
-                .map(cache -> cache.whenReachable().toCompletableFuture())
+                .map(cache -> cache.results.whenReachable().toCompletableFuture())
                 .toArray(CompletableFuture<?>[]::new));
     }
 

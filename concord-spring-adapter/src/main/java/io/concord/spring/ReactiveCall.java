@@ -1,5 +1,6 @@
 package io.concord.spring;
 
+import io.concord.cache.internal.LoadingThreads;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.DataAge;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.concord.spring;
 
+import io.concord.cache.internal.DirectCalls;
 import io.concord.jcache.api.CachedResults;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -16,6 +17,7 @@ import reactor.core.scheduler.Schedulers;
 final class Retrievals {
     private final MethodCache cache;
     private final CachedResults results;
+    private final DirectCalls direct;
     private final Executor continuations;
 
     /** Loads whose future is incomplete. Their thread must not wait for them, because it may be the one to complete them. */
@@ -23,7 +25,8 @@ final class Retrievals {
 
     private record Begun(Thread thread, int keyHash) {}
 
-    Retrievals(MethodCache cache, Executor continuations) {
+    Retrievals(MethodCache cache, DirectCalls direct, Executor continuations) {
+        this.direct = direct;
         this.cache = cache;
         this.results = cache.results;
         this.continuations = continuations;
@@ -52,6 +55,9 @@ final class Retrievals {
         var known = (stays || read.isDone())
                 && read.handle((found, failure) -> failure == null).join();
         if (call == null) {
+            if (known && results.isLocal() && !results.keepsEntries()) {
+                direct.noteRead(key, read.join() != null);
+            }
             var ended = stays || (known && results.isLocal())
                     ? read
                     : read.whenCompleteAsync((found, failure) -> {}, continuations);
@@ -83,7 +89,7 @@ final class Retrievals {
         var call = AsynchronousCall.reading();
         var check = call == null ? null : HitCheck.sample(cache, key, call);
         if (call == null || check == null) {
-            return Refreshes.afterRetrieval(cache, call, key, load(call, key, loader), loader);
+            return load(call, key, loader);
         }
         var hasRun = new AtomicBoolean();
         var stored = load(call, key, () -> {

@@ -3,8 +3,10 @@ package io.concord.spring;
 import static java.util.Objects.requireNonNull;
 
 import io.concord.cache.internal.DirectCache;
+import io.concord.cache.internal.DirectCalls;
+import io.concord.cache.internal.EngineCache;
+import io.concord.cache.internal.LoadingThreads;
 import io.concord.cache.internal.LocalHits;
-import io.concord.jcache.api.CachedResults;
 import io.concord.jcache.api.CallContext;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -17,19 +19,23 @@ import java.util.function.UnaryOperator;
 /** Gives a cache that the application has built the rules for direct calls of a Spring cache. */
 record SpringDirectCache(ConcordSpringCache cache) implements DirectCache {
     @Override
-    public CachedResults engine() {
-        return cache.methods.stored;
+    public EngineCache engine() {
+        return cache.methods.results;
     }
 
     @Override
-    public CachedResults results() {
+    public EngineCache results() {
         return cache.methods.in(null);
     }
 
     @Override
+    public DirectCalls calls() {
+        return cache.calls;
+    }
+
+    @Override
     public LocalHits hits() {
-        var hits = cache.hits;
-        return key -> hits == null || FollowedLoads.current() != null ? null : hits.find(key);
+        return key -> cache.hasPlainHits && FollowedLoads.current() == null ? cache.calls.find(key) : null;
     }
 
     @Override
@@ -77,7 +83,7 @@ record SpringDirectCache(ConcordSpringCache cache) implements DirectCache {
     }
 
     @Override
-    public void change(Function<CachedResults, CompletionStage<?>> changes) {
+    public void change(Function<EngineCache, CompletionStage<?>> changes) {
         cache.writes.send(new Writes.Write(null, Writes.Kind.EVICTION, null, changes), false, (handler, failure) -> {
             throw failure;
         });

@@ -2,7 +2,6 @@ package io.concord.spring;
 
 import static io.concord.spring.Stages.join;
 
-import io.concord.cache.internal.LeaseWait;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CallContext;
 import io.concord.jcache.api.LocalState;
@@ -87,7 +86,7 @@ public final class TableChanges {
     /** See {@link LocalState#isCurrent}. Waits for the cluster unless it is unavailable, or this thread must not block. */
     public boolean isCurrent() {
         if (!state.isCurrent()) {
-            var ready = ((LeaseWait) cache.results).whenReadyOrLate();
+            var ready = cache.results.whenReadyOrLate();
             if (!Retrievals.isOnNonBlockingThread()) {
                 join(ready);
             }

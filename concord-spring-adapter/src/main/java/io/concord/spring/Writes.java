@@ -1,8 +1,9 @@
 package io.concord.spring;
 
-import io.concord.cache.internal.DirectMisses;
+import io.concord.cache.internal.DirectCalls;
+import io.concord.cache.internal.DirectPut;
+import io.concord.cache.internal.EngineCache;
 import io.concord.jcache.api.CacheTransaction;
-import io.concord.jcache.api.CachedResults;
 import io.concord.jcache.api.CallContext;
 import io.concord.jcache.api.RefusedException;
 import java.util.Objects;
@@ -24,7 +25,7 @@ import org.springframework.cache.interceptor.SimpleCacheErrorHandler;
 /** Turns Spring's put, evict and clear into a load or a change of their call or transaction, and waits as the settings say. */
 record Writes(
         MethodCache cache,
-        DirectMisses directMisses,
+        DirectCalls calls,
         BiFunction<Object, @Nullable Object, Object> storable,
         Executor continuations) {
     enum Kind {
@@ -42,34 +43,24 @@ record Writes(
             @Nullable MethodCall call,
             Kind kind,
             @Nullable Object key,
-            Function<CachedResults, CompletionStage<?>> start) {
+            Function<EngineCache, CompletionStage<?>> start) {
         boolean isLoad() {
             return kind == Kind.LOAD;
         }
     }
 
     private interface Store {
-        CompletionStage<?> into(CachedResults results, Object key, Object value);
-    }
-
-    /** Notes a miss outside of a {@link MethodCall}. A shared cache may hold state, so only its last miss can make a put a load. */
-    void missed(Object key) {
-        if (cache.results.isLocal()) {
-            directMisses.forget(key);
-        } else {
-            directMisses.forget();
-        }
-        directMisses.missed(key, cache.results.stamp());
+        CompletionStage<?> into(EngineCache results, Object key, Object value);
     }
 
     Write eviction(Object key) {
-        directMisses.forget(key);
+        calls.forget(key);
         return new Write(MethodCall.current(), Kind.EVICTION, key, results -> results.evict(key));
     }
 
     Write clearing() {
-        directMisses.forget();
-        return new Write(MethodCall.current(), Kind.EVICTION, null, CachedResults::clear);
+        calls.forgetAll();
+        return new Write(MethodCall.current(), Kind.EVICTION, null, EngineCache::clear);
     }
 
     /** Decides now whether a put is a load or a change. It stores the key of the call and the value that the method has returned. */
@@ -82,21 +73,25 @@ record Writes(
             check.compare(call.name(), value);
             return new Write(call, Kind.LOAD, key, results -> CompletableFuture.completedFuture(false));
         }
-        var directMiss = directMisses.take(key);
-        var isLoad = call == null
-                ? isDeclaredLoad(directMiss)
-                : misses != null && miss != null && misses.isLoad(call.getArguments(), value);
+        var direct = call == null ? calls.beginPut(key) : null;
+        if (direct == null) {
+            calls.forget(key);
+        }
+        var isLoad = direct != null
+                ? direct.isLoad()
+                : call != null && misses != null && miss != null && misses.isLoad(call.getArguments(), value);
         var changes = call == null ? null : call.run().changes;
         if (!isLoad && changes != null && changes.isRolledBack && !cache.results.keepsEntries()) {
             return eviction(key);
         }
-        var store = call == null ? direct(directMiss, isLoad, delayed) : ofMethod(call, miss, isLoad);
+        var store = direct != null ? direct(direct, delayed) : ofMethod(Objects.requireNonNull(call), miss, isLoad);
         var raced = call != null && call.run().snapshots.isRaced();
         Supplier<@Nullable Object> keys = miss != null && miss.key().equals(key)
                 ? miss.snapshot()
                 : delayed ? cache.results.snapshotKey(key) : () -> key;
         // Redis, too, stores the object as it is at the write, with the id and version that a commit has set.
-        Supplier<@Nullable Object> values = cache.keepsPuts && !isLoad ? () -> value : asReturned(call, value, delayed);
+        Supplier<@Nullable Object> values =
+                cache.hasSharedPreset && !isLoad ? () -> value : asReturned(call, value, delayed);
         return new Write(call, isLoad ? Kind.LOAD : Kind.PUT, key, results -> {
             var keyThen = keys.get();
             var valueThen = values.get();
@@ -105,7 +100,7 @@ record Writes(
             }
             var changed = new IllegalStateException(
                     "an argument or the result was changed before it could be stored; pass or return a copy");
-            if (cache.keepsPuts && !isLoad) {
+            if (cache.hasSharedPreset && !isLoad) {
                 return CompletableFuture.failedFuture(changed);
             }
             cache.notStored(changed);
@@ -125,11 +120,11 @@ record Writes(
             var age = call.run().ageOfPut(call.oldestData());
             var since = age.isPresent() ? OptionalLong.of(cache.results.stampAt(age.getAsLong())) : age;
             return (results, key, value) ->
-                    cache.tolerating(change(results, key, value, since), RuntimeException.class);
+                    cache.tolerating(results, change(results, key, value, since), RuntimeException.class);
         }
         if (!isLoad) {
             return (results, key, value) ->
-                    cache.tolerating(results.fillOrEvict(key, value, miss.stamp()), RuntimeException.class);
+                    cache.tolerating(results, results.fillOrEvict(key, value, miss.stamp()), RuntimeException.class);
         }
         // The stamp of another cluster proves nothing.
         long stamp = miss.cache().entries.getCacheManager().equals(cache.entries.getCacheManager()) ? miss.stamp() : 0;
@@ -137,27 +132,24 @@ record Writes(
                 results.fill(key, Objects.requireNonNull(call.misses()).toStore(cache, value), stamp);
     }
 
-    private boolean isDeclaredLoad(DirectMisses.@Nullable Miss miss) {
-        return cache.putAfterMissIsLoad && miss != null && miss.precedesLoad();
-    }
-
-    private Store direct(DirectMisses.@Nullable Miss miss, boolean isLoad, boolean delayed) {
-        var missStamp = miss != null && miss.isRecent() ? OptionalLong.of(miss.stamp()) : OptionalLong.empty();
-        if (missStamp.isPresent()
-                && (isLoad || ((cache.results.isLocal() || cache.keepsPuts) && UnwrappedAdvice.isLoad()))) {
-            return (results, key, value) -> results.fill(key, value, missStamp.getAsLong());
+    private Store direct(DirectPut put, boolean delayed) {
+        if (put.isLoad()
+                || (put.followsMiss()
+                        && (cache.results.isLocal() || cache.hasSharedPreset)
+                        && UnwrappedAdvice.isLoad())) {
+            return put.asLoad()::start;
         }
         cache.watchDirectPut(delayed);
         // Without a proxy, the puts of annotations come here, too. A rollback must still remove them.
-        boolean isOfAdvice = cache.results.keepsEntries() && !cache.keepsPuts && UnwrappedAdvice.isPutOfAdvice();
+        boolean isOfAdvice = cache.results.keepsEntries() && !cache.hasSharedPreset && UnwrappedAdvice.isPutOfAdvice();
         boolean actsAtOnce = cache.results.keepsEntries() && !isOfAdvice;
-        var since = missStamp.isEmpty() && !actsAtOnce ? stampInTransaction() : OptionalLong.empty();
+        var dated = put.followsMiss() || actsAtOnce ? put : put.inTransaction(stampInTransaction());
         return (plain, key, value) -> {
-            var results = isOfAdvice ? plain : plain.forDirectPuts();
-            var put = missStamp.isPresent()
-                    ? cache.tolerating(results.fillOrEvict(key, value, missStamp.getAsLong()), RefusedException.class)
-                    : change(results, key, value, since);
-            return value instanceof Throwable ? cache.tolerating(put, RuntimeException.class) : put;
+            var started = dated.start(isOfAdvice ? plain : plain.forDirectPuts(), key, value);
+            if (value instanceof Throwable) {
+                return cache.tolerating(plain, started, RuntimeException.class);
+            }
+            return put.followsMiss() ? cache.tolerating(plain, started, RefusedException.class) : started;
         };
     }
 
@@ -175,7 +167,7 @@ record Writes(
         return OptionalLong.of(cache.results.stamp());
     }
 
-    private static CompletionStage<?> change(CachedResults results, Object key, Object value, OptionalLong since) {
+    private static CompletionStage<?> change(EngineCache results, Object key, Object value, OptionalLong since) {
         return since.isPresent()
                 ? results.put(key, value, Set.of(), since.getAsLong())
                 : results.put(key, value, Set.of());
@@ -253,7 +245,7 @@ record Writes(
      * In an outage, their timeouts must not add up.
      */
     private void awaitIfUnbatched(CompletionStage<?> write) {
-        if (cache.keepsPuts && !cache.availability().isInOutage()) {
+        if (cache.hasSharedPreset && !cache.availability().isInOutage()) {
             write.handle((done, reportedLater) -> true).toCompletableFuture().join();
         }
     }

@@ -60,7 +60,7 @@ class ChangedResultsTest {
     void a_result_that_would_change_is_not_cached_and_the_log_says_why() {
         var pages = start(ConcordCacheManager.builder(client.manager()).build());
 
-        try (var log = new LogLines(SkippedOperations.class)) {
+        try (var log = new LogLines(MethodCache.class)) {
             for (var method : List.<UnaryOperator<Object>>of(
                     pages::load,
                     pages::loadOnce,

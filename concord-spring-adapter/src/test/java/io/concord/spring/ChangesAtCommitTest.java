@@ -236,7 +236,7 @@ class ChangesAtCommitTest extends TransactionalShops {
 
     @Test
     void a_rollback_that_drops_mere_loads_names_the_remedy_once() {
-        try (var log = new LogLines("io.concord.cache.WriteOrder")) {
+        try (var log = new LogLines("io.concord.cache.CacheState")) {
             for (int id : List.of(1, 2)) {
                 assertThatThrownBy(() -> here.evict(0, () -> {
                             here.price(id);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
+import io.concord.cache.internal.SkippedOperations;
 import io.concord.embedded.ConcordTest;
 import io.concord.jcache.api.UnsupportedKeyException;
 import java.time.Duration;
@@ -69,7 +70,7 @@ class UnsupportedKeysTest {
     void the_log_names_the_setting_that_a_key_lacks() {
         var cache = cache(CacheSettings.DEFAULTS);
 
-        try (var log = new LogLines(SkippedOperations.class)) {
+        try (var log = new LogLines(MethodCache.class)) {
             cache.evict(Fallback.MISS);
 
             assertThat(log.lines())
@@ -82,9 +83,10 @@ class UnsupportedKeysTest {
     @Test
     void the_reason_is_logged_once_a_minute() {
         var now = new AtomicLong();
-        var keys = new SkippedOperations("cache 'books': a call is not cached", now::get);
+        var keys = new SkippedOperations(
+                System.getLogger(MethodCache.class.getName()), "cache 'books': a call is not cached", now::get);
 
-        try (var log = new LogLines(SkippedOperations.class)) {
+        try (var log = new LogLines(MethodCache.class)) {
             keys.record(new UnsupportedKeyException("first"));
             now.addAndGet(Duration.ofSeconds(59).toNanos());
             keys.record(new UnsupportedKeyException("second"));

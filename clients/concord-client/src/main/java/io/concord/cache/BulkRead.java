@@ -13,10 +13,4 @@ import java.util.function.IntConsumer;
  * @param mayWait false if the caller holds a lock that another caller's loader can need
  * @param misses gets the number of missing keys, before any load
  */
-public record BulkRead<K, V>(Function<Set<K>, Map<K, V>> loader, Caller caller, boolean mayWait, IntConsumer misses) {
-    /** The engine's {@link io.concord.jcache.api.CachedResults} implement this. */
-    public interface Source {
-        /** Runs the loader on this thread. Counts neither reads nor loads. */
-        <K, V> Map<K, V> getAll(Set<K> keys, Function<Set<K>, Map<K, V>> loader);
-    }
-}
+public record BulkRead<K, V>(Function<Set<K>, Map<K, V>> loader, Caller caller, boolean mayWait, IntConsumer misses) {}

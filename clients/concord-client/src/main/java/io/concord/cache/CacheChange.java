@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The change of an entry, a tag or a whole cache. In a batch, a put is an eviction; it stores its value afterwards. */
 public final class CacheChange {
-    final WriteOrder cache;
+    final CacheState cache;
     public final Scope scope;
 
     /** Completes when the change was sent for the first time, with whether it has found an entry. */
@@ -63,34 +63,34 @@ public final class CacheChange {
         SKIP
     }
 
-    private CacheChange(WriteOrder cache, Scope scope) {
+    private CacheChange(CacheState cache, Scope scope) {
         this.cache = cache;
         this.scope = scope;
     }
 
     public static CacheChange evicting(
-            WriteOrder cache, Scope scope, @Nullable Supplier<CompletionStage<Boolean>> removal) {
+            CacheState cache, Scope scope, @Nullable Supplier<CompletionStage<Boolean>> removal) {
         var change = new CacheChange(cache, scope);
         change.removal = removal;
         return change;
     }
 
     /** Returns a note, whose entry tells readers about the other changes. If a batch with a note is split, it is resent. */
-    public static CacheChange noting(WriteOrder cache, Scope entry, Supplier<CompletionStage<?>> write) {
+    public static CacheChange noting(CacheState cache, Scope entry, Supplier<CompletionStage<?>> write) {
         var change = evicting(cache, entry, () -> write.get().thenApply(written -> false));
         change.isNote = true;
         return change;
     }
 
     /** Like {@link #noting}, for a note that goes through the log even if its cache is relayed. */
-    public static CacheChange marking(WriteOrder cache, Scope entry, Supplier<CompletionStage<?>> write) {
+    public static CacheChange marking(CacheState cache, Scope entry, Supplier<CompletionStage<?>> write) {
         var change = noting(cache, entry, write);
         change.needsLog = true;
         return change;
     }
 
     /** Returns a put whose key must not change after the stamp. With {@link Put#ANY_TIME}, its first eviction gives the stamp. */
-    public static CacheChange putting(WriteOrder cache, Scope scope, Put value, long stamp) {
+    public static CacheChange putting(CacheState cache, Scope scope, Put value, long stamp) {
         var change = new CacheChange(cache, scope);
         change.value = value;
         change.stamp = stamp;

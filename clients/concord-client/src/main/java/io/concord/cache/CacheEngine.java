@@ -1,6 +1,7 @@
 package io.concord.cache;
 
 import io.concord.cache.internal.Availability;
+import io.concord.cache.internal.EngineCache;
 import io.concord.cache.local.LocalBackend;
 import io.concord.cache.local.LocalConnection;
 import io.concord.cache.local.LocalSearch;
@@ -9,7 +10,6 @@ import io.concord.cache.operation.CacheEntries;
 import io.concord.cache.operation.ClusterBackend;
 import io.concord.cache.operation.Integration;
 import io.concord.cache.operation.NearReads;
-import io.concord.cache.setup.CacheSetup;
 import io.concord.cache.setup.ExpiryRules;
 import io.concord.cache.setup.SetupResolver;
 import io.concord.cache.shared.SharedSlot;
@@ -20,7 +20,6 @@ import io.concord.cache.store.Caller;
 import io.concord.cache.store.Retention;
 import io.concord.core.model.Key;
 import io.concord.core.protocol.client.InstanceReport;
-import io.concord.jcache.api.CachedResults;
 import io.concord.jcache.api.ConcordCache;
 import io.concord.jcache.api.NearCacheStatistics;
 import io.concord.jcache.api.OnUnavailable;
@@ -38,7 +37,7 @@ import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/** Assembles the engine for one cache. Each adapter gets its own {@link CachedResults}; those with local values share them. Thread-safe. */
+/** Assembles the engine for one cache. Each adapter gets its own {@link EngineCache}; those with local values share them. Thread-safe. */
 public final class CacheEngine {
     private final ConcordCache<?, ?> cache;
     private final CacheEntries<?, ?> entries;
@@ -47,6 +46,7 @@ public final class CacheEngine {
     private final EvictionRetries evictionRetries;
     private final Availability.Connection waits;
     private volatile @Nullable Subscription subscription;
+    private boolean hasBuilder;
 
     /** The caches of a manager share the last three arguments. */
     public CacheEngine(
@@ -65,9 +65,9 @@ public final class CacheEngine {
     }
 
     /** Returns the entrance for one adapter. */
-    public CachedResults results(ResultPolicy policy, Integration integration, NearReads<Object> copies) {
+    public EngineParts.Opened open(ResultPolicy policy, Integration integration, NearReads<Object> copies) {
         var setup = settings.ofLocalValues();
-        return results(
+        return open(
                 policy,
                 integration,
                 copies,
@@ -75,18 +75,18 @@ public final class CacheEngine {
     }
 
     /** Returns the entrance for an adapter that may apply the expiry of local values itself, and refreshes none. */
-    public CachedResults results(
+    public EngineParts.Opened open(
             ResultPolicy policy, Integration integration, NearReads<Object> copies, ExpiryRules expiry) {
-        return results(policy, integration, copies, new LocalBackend.Times(expiry, SettingType.NEVER));
+        return open(policy, integration, copies, new LocalBackend.Times(expiry, SettingType.NEVER));
     }
 
-    private CachedResults results(
+    private EngineParts.Opened open(
             ResultPolicy policy, Integration integration, NearReads<Object> copies, LocalBackend.Times times) {
         var setup = settings.ofLocalValues();
         var cluster =
-                new ClusterBackend(cache, integration, policy.keyPrefix(), localCaches.stamps(), retentionOf(setup));
+                new ClusterBackend(cache, integration, policy.keyPrefix(), localCaches.stamps(), setup.retention());
         var local = localEntries(cluster, settings.mode(policy), times);
-        var state = new WriteOrder(
+        var state = new CacheState(
                 local == null ? cluster : local, policy, evictionRetries, waits, EnumSet.allOf(Safeguard.class));
         state.availability.followLease(localCaches::isLeased);
         if (local == null) {
@@ -98,14 +98,7 @@ public final class CacheEngine {
         }
         var values = new ValueSwitch(new SharedValues(cluster, copies, state), local, state);
         var parts = new CacheFacade.Parts(new EngineParts(cluster, local, state), values, new Loads(state), setup);
-        return new CacheFacade(parts, policy, false);
-    }
-
-    private static Retention retentionOf(CacheSetup setup) {
-        if (setup.keepsPuts()) {
-            return Retention.PUTS;
-        }
-        return setup.keepsEntries() ? Retention.ENTRIES : Retention.NONE;
+        return new EngineParts.Opened(new CacheFacade(parts, policy), parts.stores());
     }
 
     /** Reads shared entries that the adapter has named, and loads the missing ones. */
@@ -116,7 +109,7 @@ public final class CacheEngine {
     /** Returns the entrance for an adapter that sends its changes itself. The integration must have no loader. */
     public EntryLoads entryLoads(ResultPolicy policy, Integration integration) {
         var cluster = new ClusterBackend(cache, integration, "", localCaches.stamps(), Retention.NONE);
-        var loads = new Loads(new WriteOrder(cluster, policy, evictionRetries));
+        var loads = new Loads(new CacheState(cluster, policy, evictionRetries));
         return new EntryLoads() {
             @Override
             public <K, V> CompletionStage<Map<K, V>> getAll(
@@ -149,13 +142,16 @@ public final class CacheEngine {
                 cluster, subscription(), settings.ofLocalValues(), times, mode.onUnavailable() == OnUnavailable.STALE);
     }
 
-    /** See {@link SetupResolver#addBuilder}. */
+    /** See {@link io.concord.cache.internal.EngineManager#openLocal}. */
     public synchronized void addBuilder(SettingLayer ofBuilder) {
         settings.addBuilder(ofBuilder);
-        if (subscription != null) {
-            var setup = settings.ofLocalValues();
+        var setup = settings.ofLocalValues();
+        if (subscription != null && hasBuilder) {
+            subscription.addMap(setup.get(CacheSetting.MAX_ENTRIES), setup.localWeightMax());
+        } else if (subscription != null) {
             subscription.cache().values.restart(setup.get(CacheSetting.MAX_ENTRIES), setup.localWeightMax());
         }
+        hasBuilder = true;
     }
 
     public int unsentEvictions() {

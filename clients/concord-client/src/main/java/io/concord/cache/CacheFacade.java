@@ -1,25 +1,21 @@
 package io.concord.cache;
 
 import io.concord.cache.internal.Availability;
-import io.concord.cache.internal.CommitSteps;
 import io.concord.cache.internal.DatabaseSession;
-import io.concord.cache.internal.KeptPuts;
-import io.concord.cache.internal.LeaseWait;
+import io.concord.cache.internal.EngineCache;
 import io.concord.cache.internal.LocalEntries;
 import io.concord.cache.internal.LocalHits;
-import io.concord.cache.internal.MethodResults;
-import io.concord.cache.internal.Refresh;
 import io.concord.cache.operation.ClusterBackend;
 import io.concord.cache.setup.CacheSetup;
 import io.concord.cache.store.Backend.EntrySlot;
 import io.concord.cache.store.Backend.FillResult;
 import io.concord.cache.store.Caller;
 import io.concord.cache.store.CallerThread;
+import io.concord.cache.store.Retention;
 import io.concord.cache.store.Scope;
 import io.concord.cache.store.Stages;
 import io.concord.cache.store.ValueStore;
 import io.concord.core.model.Key;
-import io.concord.jcache.api.CachedResults;
 import io.concord.jcache.api.CallContext;
 import io.concord.jcache.api.ConcordCacheException;
 import io.concord.jcache.api.HitVerifier;
@@ -27,6 +23,7 @@ import io.concord.jcache.api.LocalState;
 import io.concord.jcache.api.ResultPolicy;
 import io.concord.jcache.api.UnsupportedKeyException;
 import io.concord.spi.Failures;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -39,6 +36,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -48,32 +46,32 @@ import org.jspecify.annotations.Nullable;
 /** The entrance of the engine for one cache: answers a hit from memory, passes all other calls to {@link TransactionalCall}, and lets threads wait. */
 // Justification: the stages complete with null for a miss.
 @SuppressWarnings("NullAway")
-final class CacheFacade
-        implements CachedResults,
-                EngineParts.Source,
-                LocalHits.Source,
-                LocalEntries.Source,
-                Refresh.Source,
-                LeaseWait,
-                CommitSteps,
-                BulkRead.Source,
-                MethodResults,
-                KeptPuts {
+final class CacheFacade implements EngineCache {
     private static final Object ABSENT = new Object();
 
     private final Parts cache;
     private final CallContext call;
 
-    /** Whether this is the view {@link #forDirectPuts}. */
-    private final boolean hasDirectPuts;
+    private final View view;
 
     /** The parts that all views of a cache share. */
     record Parts(EngineParts stores, ValueSwitch values, Loads loads, CacheSetup setup) {}
 
-    CacheFacade(Parts cache, CallContext call, boolean hasDirectPuts) {
+    /**
+     * The choices of one view.
+     *
+     * @param waitNanos the longest wait for the loads of other callers
+     */
+    private record View(boolean hasDirectPuts, boolean refreshes, long waitNanos) {}
+
+    CacheFacade(Parts cache, CallContext call) {
+        this(cache, call, new View(false, cache.values().refreshes(), Long.MAX_VALUE));
+    }
+
+    private CacheFacade(Parts cache, CallContext call, View view) {
         this.cache = cache;
         this.call = call;
-        this.hasDirectPuts = hasDirectPuts;
+        this.view = view;
     }
 
     private ValueStore values() {
@@ -84,7 +82,7 @@ final class CacheFacade
         return cache.stores().cluster();
     }
 
-    private WriteOrder state() {
+    private CacheState state() {
         return cache.stores().state();
     }
 
@@ -97,23 +95,34 @@ final class CacheFacade
     }
 
     @Override
-    public CachedResults in(CallContext context) {
-        return new CacheFacade(cache, context, hasDirectPuts);
+    public EngineCache in(CallContext context) {
+        return new CacheFacade(cache, context, view);
     }
 
     @Override
-    public CachedResults forDirectPuts() {
-        return new CacheFacade(cache, call, true);
+    public EngineCache forDirectPuts() {
+        return new CacheFacade(cache, call, new View(true, view.refreshes(), view.waitNanos()));
+    }
+
+    @Override
+    public EngineCache withoutRefreshes() {
+        return new CacheFacade(cache, call, new View(view.hasDirectPuts(), false, view.waitNanos()));
+    }
+
+    @Override
+    public EngineCache waitingAtMost(Duration limit) {
+        return new CacheFacade(
+                cache, call, new View(view.hasDirectPuts(), view.refreshes(), TimeUnit.NANOSECONDS.convert(limit)));
     }
 
     @Override
     public boolean keepsEntries() {
-        return entries().keepsEntries();
+        return entries().retention() != Retention.NONE;
     }
 
     @Override
-    public boolean keepsPuts() {
-        return entries().keepsPuts();
+    public boolean hasSharedPreset() {
+        return entries().retention() == Retention.PUTS;
     }
 
     @Override
@@ -121,6 +130,7 @@ final class CacheFacade
         var outsideOfCalls = new CallContext.Fixed(null, OptionalLong.empty(), Object.class, false, false);
         return new ResultVerifier(
                 in(outsideOfCalls),
+                cache.stores(),
                 key -> values().slot(key, steps(), outsideOfCalls),
                 cache.setup().isPrivate());
     }
@@ -147,10 +157,13 @@ final class CacheFacade
 
     /** A transaction with changes of its own may keep its load from the cache, so it leaves the refresh to the next caller. */
     @Override
-    public @Nullable Refresh claimRefresh(Object key) {
-        return !refreshes() || TransactionalCall.hasPrivateState(call)
+    public @Nullable RunningRefresh claimRefresh(Object key) {
+        var claim = !refreshes() || TransactionalCall.hasPrivateState(call)
                 ? null
                 : cache.values().claimRefresh(key);
+        return claim == null
+                ? null
+                : new RunningRefresh(claim, in(new CallContext.Fixed(call, call.transaction())), key);
     }
 
     @Override
@@ -174,12 +187,7 @@ final class CacheFacade
     }
 
     private TransactionalCall rules() {
-        return new TransactionalCall(state(), call, hasDirectPuts);
-    }
-
-    @Override
-    public EngineParts parts() {
-        return cache.stores();
+        return new TransactionalCall(state(), call, view.hasDirectPuts());
     }
 
     private @Nullable Object readFromMemory(Object key, @Nullable Object ifAbsent) {
@@ -202,6 +210,17 @@ final class CacheFacade
             return awaitRead(key);
         }
         return found == ABSENT ? watched(key, null) : found;
+    }
+
+    @Override
+    public @Nullable Object peek(Object key) {
+        if (isLocal() && !state().store.isLeased()) {
+            whenReadyOrLate().toCompletableFuture().join();
+        }
+        var entries = localEntries();
+        return entries != null && state().store.isLeased() && state().isApplied() && call.transaction() == null
+                ? entries.peek(key)
+                : get(key);
     }
 
     /** Returns the result of a read. A miss without the context of a method has no load whose end the engine would see. */
@@ -236,7 +255,9 @@ final class CacheFacade
         if (value == ABSENT) {
             value = hasSessionLoads() ? null : loadAlone(values.slotToLoad(key, steps(), call), loader);
         }
-        return value != null ? value : awaitLoad(key, loader);
+        value = value != null ? value : awaitLoad(key, loader);
+        var refresh = view.refreshes() ? claimRefresh(key) : null;
+        return refresh == null ? value : refresh.run(loader);
     }
 
     private @Nullable Object loadAlone(EntrySlot slot, Supplier<Object> loader) {
@@ -291,7 +312,11 @@ final class CacheFacade
     @Override
     public CompletionStage<Object> getAsync(Object key, Supplier<CompletionStage<Object>> loader, Executor executor) {
         var hit = readFromMemory(key, null);
-        return hit != null ? CompletableFuture.completedFuture(hit) : load(key, executor::execute, loader);
+        if (hit == null) {
+            return load(key, executor::execute, loader);
+        }
+        var refresh = view.refreshes() ? claimRefresh(key) : null;
+        return refresh == null ? CompletableFuture.completedFuture(hit) : refresh.run(loader, executor);
     }
 
     private CompletionStage<Object> read(Object key, Caller caller) {
@@ -311,7 +336,7 @@ final class CacheFacade
         }
         return slot == null
                 ? CompletableFuture.completedFuture(loader).thenComposeAsync(Supplier::get, caller)
-                : cache.loads().get(call, slot, loader);
+                : cache.loads().get(call, slot, loader, view.waitNanos());
     }
 
     /** Returns null if the key cannot be stored and that counts as a miss. */
@@ -341,7 +366,7 @@ final class CacheFacade
             Object key, @Nullable Object value, Function<EntrySlot, CompletionStage<T>> change) {
         var values = values();
         try {
-            var slot = hasDirectPuts && value != null
+            var slot = view.hasDirectPuts() && value != null
                     ? values.slotToPut(key, value, steps(), call)
                     : values.slot(key, steps(), call);
             var aliases = values.aliases(slot);
@@ -349,7 +374,7 @@ final class CacheFacade
                     ? change.apply(slot)
                     : evictAll(key, aliases).thenCombine(change.apply(slot), (evicted, result) -> result);
         } catch (UnsupportedKeyException e) {
-            if (value != null && keepsPuts()) {
+            if (value != null && hasSharedPreset()) {
                 return CompletableFuture.failedFuture(new IllegalArgumentException(
                         "cache '" + entries().name() + "' cannot store a put: " + e.getMessage()
                                 + ". Use a text, a number or a record as its key",
@@ -466,6 +491,11 @@ final class CacheFacade
 
     @Override
     public CompletionStage<@Nullable Object> putIfAbsent(Object key, Object value) {
+        return putIfAbsent(key, value, Long.MAX_VALUE);
+    }
+
+    @Override
+    public CompletionStage<@Nullable Object> putIfAbsent(Object key, Object value, long stamp) {
         if (state().availability.rollsBack() && policy().isOffline()) {
             return CompletableFuture.failedFuture(Availability.notSent());
         }
@@ -473,9 +503,9 @@ final class CacheFacade
         try {
             var values = values();
             var slot = values.slotToCreate(key, steps(), call);
-            Supplier<CompletionStage<FillResult>> write = () -> values.create(slot, value, tags);
+            Supplier<CompletionStage<FillResult>> write = () -> values.create(slot, value, tags, stamp);
             return (isLocal() && !state().availability.failsChanges()
-                            ? rules().createOrLoad(slot, value, write)
+                            ? rules().createOrLoad(slot, value, stamp, write)
                             : rules().create(slot, value, write))
                     .thenApply(FillResult::existing);
         } catch (UnsupportedKeyException e) {

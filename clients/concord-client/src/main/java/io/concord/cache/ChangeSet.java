@@ -5,6 +5,7 @@ import io.concord.cache.internal.ChangedCaches;
 import io.concord.cache.store.Backend.EntrySlot;
 import io.concord.cache.store.Backend.Held;
 import io.concord.cache.store.Relay;
+import io.concord.cache.store.Retention;
 import io.concord.cache.store.Scope;
 import io.concord.cache.store.Stages;
 import io.concord.jcache.api.CacheTransaction;
@@ -51,7 +52,7 @@ public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches 
     private final Set<Target> filledLocally = new LinkedHashSet<>();
 
     private final Map<Loaded, Load> privateLoads = new HashMap<>();
-    private final Set<WriteOrder> privatelyChanged = new HashSet<>();
+    private final Set<CacheState> privatelyChanged = new HashSet<>();
     private volatile Announcements announcements;
 
     /** The changes that the next announcement includes, although the set does not have them yet. */
@@ -63,10 +64,10 @@ public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches 
     private boolean hasPrivateState;
     private boolean isSettled = true;
 
-    private record Target(WriteOrder cache, Scope scope) {}
+    private record Target(CacheState cache, Scope scope) {}
 
     /** @param identity see {@link EntrySlot#identity} */
-    private record Loaded(WriteOrder cache, Object identity) {}
+    private record Loaded(CacheState cache, Object identity) {}
 
     /** A value that only this transaction may use, until its key changes after the stamp. */
     record Load(Held value, long stamp) {}
@@ -104,7 +105,7 @@ public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches 
     }
 
     /** Looks into the transaction, and into the one around it. */
-    static Own ownState(@Nullable CacheTransaction transaction, WriteOrder cache, EntrySlot slot) {
+    static Own ownState(@Nullable CacheTransaction transaction, CacheState cache, EntrySlot slot) {
         Load load = null;
         Own changed = Own.NOTHING;
         for (var each = transaction; each != null; each = each.outer()) {
@@ -116,7 +117,7 @@ public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches 
     }
 
     /** Returns the stamp after the transaction's last sent change of an entry, or 0. A put does not race with that change. */
-    static long stampOfOwnChange(@Nullable CacheTransaction transaction, WriteOrder cache, Scope scope) {
+    static long stampOfOwnChange(@Nullable CacheTransaction transaction, CacheState cache, Scope scope) {
         long stamp = 0;
         for (var each = transaction; each != null; each = each.outer()) {
             if (each.changes() instanceof ChangeSet set) {
@@ -126,12 +127,12 @@ public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches 
         return stamp;
     }
 
-    private synchronized long stampAfter(WriteOrder cache, Scope scope) {
+    private synchronized long stampAfter(CacheState cache, Scope scope) {
         var change = changes.get(new Target(cache, scope));
         return change == null ? 0 : change.stampAfter;
     }
 
-    private synchronized Own ownState(WriteOrder cache, EntrySlot slot) {
+    private synchronized Own ownState(CacheState cache, EntrySlot slot) {
         if (!hasPrivateState) {
             return Own.NOTHING;
         }
@@ -147,14 +148,16 @@ public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches 
         return new Own(isChanged, last != null && isChanged && last.value instanceof Held held ? held : null, load);
     }
 
-    private static @Nullable Loaded localKey(WriteOrder cache, Scope scope) {
+    private static @Nullable Loaded localKey(CacheState cache, Scope scope) {
         return scope instanceof Scope.One one && one.local() != null ? new Loaded(cache, one.local()) : null;
     }
 
     /** Replaces the earlier changes that this one covers. */
     public synchronized void add(CacheChange change) {
         var target = new Target(change.cache, change.scope);
-        if (change.scope instanceof Scope.One && changes.size() >= TARGETS_MAX && !change.cache.store.keepsEntries()) {
+        if (change.scope instanceof Scope.One
+                && changes.size() >= TARGETS_MAX
+                && change.cache.store.retention() == Retention.NONE) {
             change.first.complete(false);
             add(clearInsteadOf(change));
             return;
@@ -212,13 +215,14 @@ public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches 
     }
 
     /** Notes an entry that a rollback must remove. */
-    synchronized void addFill(WriteOrder cache, Scope scope) {
+    synchronized void addFill(CacheState cache, Scope scope) {
         var all = cache.store.isLocal() ? filledLocally : filled;
-        all.add(new Target(cache, all.size() < TARGETS_MAX || cache.store.keepsEntries() ? scope : Scope.ALL));
+        all.add(new Target(
+                cache, all.size() < TARGETS_MAX || cache.store.retention() != Retention.NONE ? scope : Scope.ALL));
     }
 
     /** Forgets the change and the load of an entry that was overwritten since. Returns whether the set still clears its cache. */
-    synchronized boolean withdraw(WriteOrder cache, EntrySlot slot) {
+    synchronized boolean withdraw(CacheState cache, EntrySlot slot) {
         var target = new Target(cache, slot.scope());
         remove(target);
         filled.remove(target);
@@ -228,7 +232,7 @@ public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches 
     }
 
     /** Keeps a loaded value for this transaction only. Returns an action that drops the value. */
-    synchronized Runnable keepPrivately(WriteOrder cache, EntrySlot slot, Load load) {
+    synchronized Runnable keepPrivately(CacheState cache, EntrySlot slot, Load load) {
         if (privateLoads.size() >= PRIVATE_LOADS_MAX) {
             privateLoads.clear();
         }
@@ -329,7 +333,7 @@ public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches 
             }
             hasAnnounced = true;
         }
-        var caches = new ArrayList<WriteOrder>();
+        var caches = new ArrayList<CacheState>();
         unsent.forEach(change -> caches.add(change.cache));
         due.forEach(change -> caches.add(change.cache()));
         var sent = Delivery.first(unsent, due, announcements);
@@ -378,7 +382,7 @@ public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches 
     }
 
     /** Returns the caches with loads, unless a change suggests that the transaction has written. */
-    private synchronized List<WriteOrder> cachesOfMereLoads() {
+    private synchronized List<CacheState> cachesOfMereLoads() {
         return changes.isEmpty()
                 ? Stream.concat(filled.stream(), filledLocally.stream())
                         .map(Target::cache)
@@ -390,7 +394,7 @@ public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches 
     @Override
     public CompletionStage<?> end(Outcome outcome, @Nullable CacheTransaction outer) {
         if (outcome == Outcome.ROLLED_BACK) {
-            cachesOfMereLoads().forEach(WriteOrder::explainDroppedLoads);
+            cachesOfMereLoads().forEach(CacheState::explainDroppedLoads);
         }
         if (outcome != Outcome.COMMITTED) {
             localFills().forEach(target -> target.cache().dropLocally(target.scope()));

@@ -22,14 +22,14 @@ final class Claim {
     private static final long POLL_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(2);
     private static final long POLL_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(100);
 
-    private final WriteOrder state;
+    private final CacheState state;
     private final EntrySlot slot;
     private final long id = ThreadLocalRandom.current().nextLong();
     private long waitedNanos;
     private boolean wasUnanswered;
     private boolean isHeld;
 
-    Claim(WriteOrder state, EntrySlot slot) {
+    Claim(CacheState state, EntrySlot slot) {
         this.state = state;
         this.slot = slot;
     }

@@ -10,14 +10,14 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** One transaction's wait for its announcements. Immutable. */
-record CommitWait(CompletionStage<?> arrived, @Nullable WriteOrder strictest) {
+record CommitWait(CompletionStage<?> arrived, @Nullable CacheState strictest) {
     static final CommitWait NONE = new CommitWait(Stages.DONE, null);
 
     /** By then, the leader has taken a silent writer for dead, and has carried out or repeated its announcements. */
     private static final long TAKEN_FOR_DEAD_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     /** Adds an announcement of these caches. */
-    CommitWait and(CompletionStage<?> announcement, List<WriteOrder> caches) {
+    CommitWait and(CompletionStage<?> announcement, List<CacheState> caches) {
         var strict = strictest;
         for (var cache : caches) {
             strict = strict == null || cache.availability.rollsBack() ? cache : strict;

@@ -64,7 +64,8 @@ final class Delivery {
     }
 
     /**
-     * Sends the changes that precede a commit. No value is stored then, and a split harms only a note.
+     * Sends the changes that precede a commit. No value is stored then. A batch that the cluster has split is resent
+     * only if it has a {@linkplain CacheChange#noting note}, because the end of the transaction repeats the evictions anyway.
      *
      * @param planned further changes that follow the commit
      * @return completes when the commit may begin; fails in an outage
@@ -168,7 +169,7 @@ final class Delivery {
     }
 
     /** A change that follows a commit, see {@link Relay.PlannedEviction}. */
-    record Planned(WriteOrder cache, Scope scope, boolean isCertain) {}
+    record Planned(CacheState cache, Scope scope, boolean isCertain) {}
 
     /** A batch does not keep the connection's order for each entry. Call this before the changes count as under way. */
     private CompletionStage<?> whenFree() {

@@ -1,22 +1,23 @@
 package io.concord.cache;
 
+import io.concord.cache.internal.EngineCache;
 import io.concord.cache.local.LocalBackend;
 import io.concord.cache.operation.ClusterBackend;
-import io.concord.jcache.api.CachedResults;
+import io.concord.jcache.api.ResultPolicy;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parts of a {@link CachedResults}, for an adapter within the client.
+ * The parts of an {@link EngineCache}, for an adapter within the client.
  *
  * @param local null if the values are shared
  */
-public record EngineParts(ClusterBackend cluster, @Nullable LocalBackend local, WriteOrder state) {
+public record EngineParts(ClusterBackend cluster, @Nullable LocalBackend local, CacheState state) {
+    /** A cache that an adapter has opened, and its parts. */
+    public record Opened(EngineCache results, EngineParts parts) {}
 
-    interface Source {
-        EngineParts parts();
-    }
-
-    public static EngineParts of(CachedResults results) {
-        return ((Source) results).parts();
+    /** The client's caches unwrap to it. */
+    public interface Source {
+        /** Like {@link io.concord.jcache.api.ConcordCache#results}. */
+        Opened open(ResultPolicy policy);
     }
 }

@@ -1,6 +1,7 @@
 package io.concord.cache;
 
 import io.concord.cache.store.Backend;
+import io.concord.cache.store.Retention;
 import io.concord.cache.store.Scope;
 import io.concord.cache.store.Stages;
 import java.util.LinkedHashMap;
@@ -69,7 +70,7 @@ public final class EvictionRetries {
 
         void add(Scope scope) {
             synchronized (EvictionRetries.this) {
-                if (store.keepsEntries()) {
+                if (store.retention() != Retention.NONE) {
                     addWithoutClear(scope);
                 } else {
                     addOrClear(scope);

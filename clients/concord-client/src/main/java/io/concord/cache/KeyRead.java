@@ -34,12 +34,14 @@ final class KeyRead {
     private final Object key;
     private final RunningLoads running;
     private final TransactionalCall origin;
-    private final WriteOrder state;
+    private final CacheState state;
     private final Backend store;
     private final Waiting waiting;
     private final long beganAt;
     private boolean askedAgain;
     private int joins;
+    private long waitNanos = Long.MAX_VALUE;
+    private long limitedSinceNanos;
 
     /** How a call waits for the loads of other callers. */
     enum Waiting {
@@ -68,6 +70,17 @@ final class KeyRead {
         this.claim = new Claim(state, slot);
         this.waiting = waiting;
         this.beganAt = running.clock.get();
+    }
+
+    /** Lets the call load itself after it has waited this long for other callers. */
+    KeyRead waitingAtMost(long nanos) {
+        waitNanos = nanos;
+        limitedSinceNanos = store.nanoTime();
+        return this;
+    }
+
+    private long waitNanosLeft() {
+        return waitNanos - (store.nanoTime() - limitedSinceNanos);
     }
 
     /** Returns whether a loader asks for its own key. It would wait for itself. */
@@ -99,7 +112,7 @@ final class KeyRead {
     private boolean mayWait(LoadOwner owner) {
         return switch (waiting) {
             case NEVER -> false;
-            case FOR_ONE_KEY -> true;
+            case FOR_ONE_KEY -> waitNanosLeft() > 0;
             case IN_BULK ->
                 (owner == LoadOwner.OTHER_CALLER || owner == LoadOwner.EACH_INSTANCE)
                         && joins < JOINS_MAX
@@ -147,7 +160,7 @@ final class KeyRead {
         boolean isRemote = waiting == Waiting.IN_BULK && owner == LoadOwner.OTHER_CALLER;
         // The key may have got a value since that load began, so its NoValue may be stale.
         boolean ignoresResult = isRemote && !isUnchanged && load.beganAt <= beganAt;
-        return new Wait(() -> store.endsWithin(load.result, isRemote ? ASK_AGAIN_NANOS : HUNG_NANOS - load.ageNanos())
+        return new Wait(() -> store.endsWithin(load.result, isRemote ? ASK_AGAIN_NANOS : patienceFor(load))
                 .thenCompose(ended -> {
                     joins += ended ? 1 : 0;
                     return !ended || ignoresResult
@@ -155,6 +168,11 @@ final class KeyRead {
                             : load.result.thenApply(result -> Optional.ofNullable(result.value())
                                     .filter(value -> isUnchanged || isCurrent(value, result, load, owner)));
                 }));
+    }
+
+    private long patienceFor(Load load) {
+        long untilHung = HUNG_NANOS - load.ageNanos();
+        return waiting == Waiting.FOR_ONE_KEY ? Math.min(untilHung, waitNanosLeft()) : untilHung;
     }
 
     /** A local cache can store a value before it learns of the invalidation, so storing proves nothing there. */

@@ -37,25 +37,34 @@ final class Loads {
     private static final ThreadLocal<@Nullable Boolean> IN_BULK_LOADER = new ThreadLocal<>();
 
     private final Backend store;
-    private final WriteOrder state;
+    private final CacheState state;
     private final RunningLoads running;
 
-    Loads(WriteOrder state) {
+    Loads(CacheState state) {
         this.store = state.store;
         this.state = state;
         this.running = new RunningLoads(store);
         state.changeListener = running::overtake;
     }
 
-    /** Reads or loads one value. Call this on the caller's thread. A key that its transaction has changed shares no load. */
     CompletionStage<Object> get(CallContext context, EntrySlot slot, Supplier<CompletionStage<Object>> loader) {
+        return get(context, slot, loader, Long.MAX_VALUE);
+    }
+
+    /**
+     * Reads or loads one value. Call this on the caller's thread. A key that its transaction has changed shares no load.
+     *
+     * @param waitNanos the longest wait for the loads of other callers
+     */
+    CompletionStage<Object> get(
+            CallContext context, EntrySlot slot, Supplier<CompletionStage<Object>> loader, long waitNanos) {
         long since = System.nanoTime();
         var origin = TransactionalCall.fixed(state, context);
         var own = origin.ownState(slot);
         var waiting = IN_BULK_LOADER.get() == null ? KeyRead.Waiting.FOR_ONE_KEY : KeyRead.Waiting.NEVER;
         return origin.readOwn(own, slot).thenCompose(value -> {
             if (value == null && !own.isChanged()) {
-                var call = new Single(new KeyRead(running, origin, slot, waiting), loader);
+                var call = new Single(new KeyRead(running, origin, slot, waiting).waitingAtMost(waitNanos), loader);
                 return call.ask().whenComplete((loaded, failure) -> call.end(failure == null, since));
             }
             store.count(value != null, since);

@@ -49,9 +49,9 @@ final class ResultVerifier implements HitVerifier {
     private record Suspect(Run run, long nanoTime) {}
 
     /** @param results a view that belongs to no transaction */
-    ResultVerifier(CachedResults results, Function<Object, EntrySlot> slots, boolean isPrivate) {
+    ResultVerifier(CachedResults results, EngineParts parts, Function<Object, EntrySlot> slots, boolean isPrivate) {
         this.results = results;
-        this.parts = EngineParts.of(results);
+        this.parts = parts;
         this.slots = slots;
         this.cache = parts.cluster().name();
         this.isPrivate = isPrivate;

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 final class SessionLoads {
     private static final int LOADS_MAX = 1_000;
 
-    private record Name(WriteOrder cache, Object identity) {}
+    private record Name(CacheState cache, Object identity) {}
 
     private record Kept(ChangeSet.Load load, @Nullable CacheTransaction transaction) {}
 
@@ -25,7 +25,7 @@ final class SessionLoads {
     /** The snapshot of a transaction ends before the session does, so a load within a transaction is as old as that. */
     static void keep(
             DatabaseSession session,
-            WriteOrder cache,
+            CacheState cache,
             EntrySlot slot,
             ChangeSet.Load load,
             @Nullable CacheTransaction transaction) {
@@ -39,7 +39,7 @@ final class SessionLoads {
     }
 
     /** The caller must still check the stamp of the result. */
-    static ChangeSet.@Nullable Load find(@Nullable DatabaseSession session, WriteOrder cache, EntrySlot slot) {
+    static ChangeSet.@Nullable Load find(@Nullable DatabaseSession session, CacheState cache, EntrySlot slot) {
         if (session == null || !(session.attributes().get(new Name(cache, slot.identity())) instanceof Kept kept)) {
             return null;
         }

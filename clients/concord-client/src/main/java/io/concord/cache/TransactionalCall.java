@@ -8,6 +8,7 @@ import io.concord.cache.store.Backend.Held;
 import io.concord.cache.store.Backend.LoadOwner;
 import io.concord.cache.store.Backend.Put;
 import io.concord.cache.store.Backend.ReadResult;
+import io.concord.cache.store.Retention;
 import io.concord.cache.store.Scope;
 import io.concord.cache.store.Stages;
 import io.concord.core.model.Key;
@@ -32,17 +33,17 @@ import org.jspecify.annotations.Nullable;
  * @param hasDirectPuts whether the application makes the puts itself, and not through an annotation
  */
 public record TransactionalCall(
-        WriteOrder cache, CallContext call, boolean hasDirectPuts, DatabaseSession.Source sessions) {
-    public TransactionalCall(WriteOrder cache, CallContext call, boolean hasDirectPuts) {
+        CacheState cache, CallContext call, boolean hasDirectPuts, DatabaseSession.Source sessions) {
+    public TransactionalCall(CacheState cache, CallContext call, boolean hasDirectPuts) {
         this(cache, call, hasDirectPuts, DatabaseSession.Source.of(call));
     }
 
-    public TransactionalCall(WriteOrder cache, CallContext call) {
+    public TransactionalCall(CacheState cache, CallContext call) {
         this(cache, call, false);
     }
 
     /** Returns a call that keeps this thread's transaction and session on any thread. */
-    static TransactionalCall fixed(WriteOrder cache, CallContext call) {
+    static TransactionalCall fixed(CacheState cache, CallContext call) {
         var session = DatabaseSession.Source.of(call).session();
         return new TransactionalCall(
                 cache,
@@ -79,10 +80,10 @@ public record TransactionalCall(
     CompletionStage<@Nullable Object> readOwn(ChangeSet.Own own, EntrySlot slot) {
         var load =
                 own.load() != null || own.isChanged() ? own.load() : SessionLoads.find(sessions.session(), cache, slot);
-        if (own.isChanged() && own.put() == null && (load == null || cache.store.keepsPuts())) {
+        if (own.isChanged() && own.put() == null && (load == null || cache.store.retention() == Retention.PUTS)) {
             // The answer also brings the stamp that the private load needs.
             return cache.read(slot, slot::readPut)
-                    .thenCompose(read -> read.value() != null && cache.store.keepsPuts()
+                    .thenCompose(read -> read.value() != null && cache.store.retention() == Retention.PUTS
                             ? CompletableFuture.<@Nullable Object>completedFuture(read.value())
                             : readKept(own, load));
         }
@@ -216,7 +217,7 @@ public record TransactionalCall(
     /** A read that has given up can leave the stamp 0, with which the cluster would check nothing. */
     private CompletionStage<FillResult> replace(EntrySlot slot, Object value, long stamp) {
         var tags = cache.policy.tags(slot.key(), value);
-        if (cache.store.keepsEntries() && !cache.store.isLocal()) {
+        if (cache.store.retention() != Retention.NONE && !cache.store.isLocal()) {
             return slot.put(value, tags).thenApply(done -> new FillResult(true, null));
         }
         return stamp != 0 || cache.store.isLocal() || !cache.availability.limitsReads()
@@ -276,12 +277,13 @@ public record TransactionalCall(
 
     /** Such a value, for example a count of failed logins, does not depend on the database. */
     private boolean putsAtOnce() {
-        return cache.store.keepsPuts() || (hasDirectPuts && cache.store.keepsEntries());
+        return cache.store.retention() == Retention.PUTS
+                || (hasDirectPuts && cache.store.retention() != Retention.NONE);
     }
 
     /** Keeps the end of a transaction from removing a value that is stored now, because of an earlier load, eviction or clear. */
     private void keepAfterEnd(@Nullable CacheTransaction transaction, EntrySlot slot, Object value, Set<String> tags) {
-        if (transaction == null || cache.store.keepsPuts()) {
+        if (transaction == null || cache.store.retention() == Retention.PUTS) {
             return;
         }
         boolean isCleared = false;
@@ -356,7 +358,7 @@ public record TransactionalCall(
 
     /** Like {@link #create}, for a local cache that tolerates outages. Without a lease, the call is a read and a load. */
     CompletionStage<FillResult> createOrLoad(
-            EntrySlot slot, Object value, Supplier<CompletionStage<FillResult>> write) {
+            EntrySlot slot, Object value, long stamp, Supplier<CompletionStage<FillResult>> write) {
         var fixed = new TransactionalCall(cache, new CallContext.Fixed(call, call.transaction()), hasDirectPuts);
         var created = cache.store.isLeased()
                 ? create(slot, value, write)
@@ -365,7 +367,7 @@ public record TransactionalCall(
                         return CompletableFuture.completedFuture(new FillResult(false, found.value()));
                     }
                     return found.loadOwner() == LoadOwner.OFFLINE || cache.policy.isOffline()
-                            ? fixed.fill(slot, value, cache.store.stamp())
+                            ? fixed.fill(slot, value, Math.min(stamp, cache.store.stamp()))
                             : fixed.create(slot, value, write);
                 });
         return created.exceptionallyCompose(failure -> cache.availability.toleratesRead(failure)
@@ -406,7 +408,7 @@ public record TransactionalCall(
         record(transactionOfChange(), change);
     }
 
-    /** See {@link io.concord.cache.internal.CommitSteps#evictAtEnd}. */
+    /** See {@link io.concord.cache.internal.EngineCache#evictAtEnd}. */
     void evictAtEnd(Scope scope) {
         var change = CacheChange.evicting(cache, scope, null);
         change.isSent = true;
@@ -428,7 +430,7 @@ public record TransactionalCall(
         if (transaction != null
                 && change.isPrivate
                 && cache.store.allowsDelay()
-                && !cache.store.keepsPuts()
+                && cache.store.retention() != Retention.PUTS
                 && transaction.defer()) {
             change.isAwaited = transaction.open().isEnding();
             // A local put can have the cached object itself, which the transaction has changed.
@@ -436,7 +438,7 @@ public record TransactionalCall(
             record(transaction, change);
         } else {
             skipAfterRollback(change, change.value == null);
-            if (change.value != null && cache.store.keepsEntries()) {
+            if (change.value != null && cache.store.retention() != Retention.NONE) {
                 removeAtRollback(transaction, change.scope);
             }
             change.isSent = true;
@@ -448,7 +450,7 @@ public record TransactionalCall(
 
     /** A rollback has nothing to undo for a put that still waits, or for an eviction that is done. */
     private void skipAfterRollback(CacheChange change, boolean needsNoUndo) {
-        if (needsNoUndo && change.afterRollback == AfterRollback.EVICT && cache.store.keepsEntries()) {
+        if (needsNoUndo && change.afterRollback == AfterRollback.EVICT && cache.store.retention() != Retention.NONE) {
             change.afterRollback = AfterRollback.SKIP;
         }
     }

@@ -2,12 +2,12 @@ package io.concord.cache;
 
 import io.concord.cache.internal.LocalEntries;
 import io.concord.cache.internal.LocalHits;
-import io.concord.cache.internal.Refresh;
 import io.concord.cache.local.LocalBackend;
 import io.concord.cache.local.LocalValues;
 import io.concord.cache.local.MapAccess;
 import io.concord.cache.shared.SharedValues;
 import io.concord.cache.store.OwnWrites;
+import io.concord.cache.store.RefreshClaim;
 import io.concord.cache.store.ValueStore;
 import io.concord.jcache.api.LocalState;
 import java.util.Optional;
@@ -55,7 +55,7 @@ final class ValueSwitch {
         return entries != null && entries.refreshes();
     }
 
-    @Nullable Refresh claimRefresh(Object key) {
+    @Nullable RefreshClaim claimRefresh(Object key) {
         return entries == null ? null : entries.claimRefresh(key);
     }
 }

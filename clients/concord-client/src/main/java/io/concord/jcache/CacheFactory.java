@@ -1,6 +1,5 @@
 package io.concord.jcache;
 
-import io.concord.cache.internal.DirectMisses;
 import io.concord.cache.near.Borrower;
 import io.concord.cache.near.NearCache;
 import io.concord.cache.near.NearLimits;
@@ -74,8 +73,7 @@ record CacheFactory(
                 settings::ofSharedValues,
                 beans.statistics(),
                 listeners::delivered,
-                environment.timeout(),
-                new DirectMisses());
+                environment.timeout());
         var wiring = new CacheWiring<>(entries, loader, writer, lanes, new OperationState());
 
         var ahead = new AheadLoader<>(wiring, threads.loads(), threads.steps());

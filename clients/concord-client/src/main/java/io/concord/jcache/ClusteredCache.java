@@ -1,7 +1,9 @@
 package io.concord.jcache;
 
 import io.concord.cache.CacheEngine;
+import io.concord.cache.EngineParts;
 import io.concord.cache.internal.FrameworkSettings;
+import io.concord.cache.internal.PlainDirectCache;
 import io.concord.cache.operation.EntryState;
 import io.concord.cache.setup.SetupResolver;
 import io.concord.cache.statistics.Reporter;
@@ -18,7 +20,6 @@ import io.concord.jcache.api.ResultPolicy;
 import io.concord.jcache.api.Values;
 import io.concord.jcache.api.VersionedValue;
 import io.concord.jcache.event.CacheListeners;
-import io.concord.jcache.local.PlainDirectCache;
 import io.concord.jcache.operation.Call;
 import io.concord.jcache.operation.Conditions;
 import io.concord.jcache.operation.JCacheIntegration;
@@ -130,6 +131,9 @@ sealed class ClusteredCache<K, V> extends SynchronousCache<K, V> implements Conc
         if (type == FrameworkSettings.class) {
             return type.cast((FrameworkSettings) this::addSettings);
         }
+        if (type == EngineParts.Source.class) {
+            return type.cast((EngineParts.Source) this::openEngine);
+        }
         if (type == NearCacheStatistics.class) {
             return type.cast(engine.statistics());
         }
@@ -167,7 +171,7 @@ sealed class ClusteredCache<K, V> extends SynchronousCache<K, V> implements Conc
     /** Begins to send the delayed evictions of calls without a framework. Returns an action that waits for them. */
     Runnable flush() {
         var own = direct;
-        return own == null ? () -> {} : own.flush();
+        return own == null ? () -> {} : own.flush()::join;
     }
 
     void closeAtOnce() {
@@ -351,13 +355,17 @@ sealed class ClusteredCache<K, V> extends SynchronousCache<K, V> implements Conc
         return open.settings().mode(values, onUnavailable);
     }
 
-    // Justification: each operation checks the types of its key and value.
-    @SuppressWarnings("unchecked")
     @Override
     public CachedResults results(ResultPolicy policy) {
+        return openEngine(policy).results();
+    }
+
+    // Justification: each operation checks the types of its key and value.
+    @SuppressWarnings("unchecked")
+    EngineParts.Opened openEngine(ResultPolicy policy) {
         open.lifeCycle().requireOpen();
         var untyped = (OpenCache<Object, Object>) open;
-        var results = engine.results(policy, JCacheIntegration.of(open.wiring(), open.steps()), untyped.local());
+        var opened = engine.open(policy, JCacheIntegration.of(open.wiring(), open.steps()), untyped.local());
         if (open.settings().lacksChoice()) {
             manager.suggestPreset(getName());
         }
@@ -366,7 +374,7 @@ sealed class ClusteredCache<K, V> extends SynchronousCache<K, V> implements Conc
             System.getLogger(CacheEngine.class.getName())
                     .log(System.Logger.Level.WARNING, CacheListeners.unheard(getName()));
         }
-        return results;
+        return opened;
     }
 
     @Override

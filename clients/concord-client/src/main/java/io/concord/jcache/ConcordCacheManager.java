@@ -3,10 +3,9 @@ package io.concord.jcache;
 import io.concord.cache.EvictionRetries;
 import io.concord.cache.internal.Availability;
 import io.concord.cache.internal.DirectCache;
-import io.concord.cache.internal.FrameworkSettings;
-import io.concord.cache.internal.MethodCaches;
-import io.concord.cache.internal.MethodTypes;
-import io.concord.cache.internal.OutageSource;
+import io.concord.cache.internal.EngineManager;
+import io.concord.cache.internal.FailurePolicy;
+import io.concord.cache.internal.PlainDirectCache;
 import io.concord.cache.local.LocalConnection;
 import io.concord.cache.near.Borrower;
 import io.concord.cache.near.NearCache;
@@ -28,7 +27,6 @@ import io.concord.jcache.api.Eviction;
 import io.concord.jcache.api.Outage;
 import io.concord.jcache.api.RefusedException;
 import io.concord.jcache.codec.MethodClasses;
-import io.concord.jcache.local.PlainDirectCache;
 import io.concord.settings.CacheSetting;
 import io.concord.settings.SettingLayer;
 import io.concord.spi.EmbeddedLink;
@@ -36,6 +34,7 @@ import io.concord.spi.Failures;
 import io.concord.spi.Suspendable;
 import io.concord.transport.HttpStoreConnection;
 import java.lang.ref.WeakReference;
+import java.lang.reflect.Type;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -51,6 +50,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.function.ToLongBiFunction;
 import java.util.stream.Stream;
 import javax.cache.Cache;
@@ -67,8 +67,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Creating a cache does not wait for the cluster, so the first operation finds a missing permission. Only a cache with
  * listeners in its configuration waits for its watch.
  */
-final class ConcordCacheManager
-        implements FrameworkSettings.OfManager, ConcordCaches, EmbeddedLink.Client, Suspendable, OutageSource {
+final class ConcordCacheManager implements EngineManager, ConcordCaches, EmbeddedLink.Client, Suspendable {
     private static final EntryName PING = new EntryName(Namespace.DEFAULT, new Key("concord-ping"));
 
     final EvictionRetries evictionRetries = new EvictionRetries();
@@ -201,12 +200,28 @@ final class ConcordCacheManager
         return cache;
     }
 
-    private DirectCache openDirect(
+    @Override
+    public synchronized DirectCache openDirect(
             String name, Map<String, String> settings, @Nullable ToLongBiFunction<Object, Object> weigher) {
         var cache = openLocal(name, settings);
-        var direct = new PlainDirectCache(cache, outage, weigher);
+        var policy = new FailurePolicy(
+                name,
+                cache.resultMode(Optional.empty(), Optional.empty()),
+                outage,
+                FailurePolicy.Options.usual(weigher));
+        var direct = new PlainDirectCache(policy, cache.openEngine(policy).results());
         cache.direct = direct;
         return direct;
+    }
+
+    @Override
+    public boolean declareForMethods(String name) {
+        return definitions.declareForMethods(name);
+    }
+
+    @Override
+    public void declareTypes(Supplier<List<Type>> types) {
+        methodClasses.declare(types);
     }
 
     private synchronized <K, V> Cache<K, V> create(CacheSources sources, Configuration<K, V> configuration) {
@@ -508,14 +523,8 @@ final class ConcordCacheManager
 
     @Override
     public <T> T unwrap(Class<T> type) {
-        if (type == MethodCaches.class) {
-            return type.cast((MethodCaches) definitions::declareForMethods);
-        }
-        if (type == DirectCache.Source.class) {
-            return type.cast((DirectCache.Source) this::openDirect);
-        }
-        if (type == MethodTypes.class) {
-            return type.cast((MethodTypes) methodClasses::declare);
+        if (type == Handle.class) {
+            return type.cast(new Handle(this));
         }
         if (type.isInstance(this)) {
             return type.cast(this);

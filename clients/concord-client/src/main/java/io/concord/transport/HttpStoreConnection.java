@@ -1,6 +1,5 @@
 package io.concord.transport;
 
-import io.concord.cache.local.Subscription;
 import io.concord.core.model.Namespace;
 import io.concord.core.operation.DataOperation;
 import io.concord.core.operation.Hold;

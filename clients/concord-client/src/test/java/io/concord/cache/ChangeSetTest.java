@@ -3,6 +3,7 @@ package io.concord.cache;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.concord.cache.store.Backend.Put;
+import io.concord.cache.store.Retention;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CacheTransaction.Outcome;
 import io.concord.jcache.api.CallContext;
@@ -174,7 +175,7 @@ class ChangeSetTest {
         var cluster = new SimulatedCluster(1);
         var link = cluster.new Link();
         link.isSometimesFull = false;
-        link.keepsEntries = keepsEntries;
+        link.retention = keepsEntries ? Retention.ENTRIES : Retention.NONE;
         var state = stateOf(link);
         int last = EvictionRetries.FAILED_MAX + 1;
         link.slot(0).put("count", Set.of());
@@ -191,11 +192,11 @@ class ChangeSetTest {
         assertThat(evicted.join().value()).isNull();
     }
 
-    private static WriteOrder stateOf(SimulatedCluster.Link link) {
-        return new WriteOrder(link, failure -> {}, new EvictionRetries());
+    private static CacheState stateOf(SimulatedCluster.Link link) {
+        return new CacheState(link, failure -> {}, new EvictionRetries());
     }
 
-    private static TransactionalCall in(CacheTransaction transaction, WriteOrder state) {
+    private static TransactionalCall in(CacheTransaction transaction, CacheState state) {
         return new TransactionalCall(state, new CallContext.Fixed(state.policy(), transaction));
     }
 

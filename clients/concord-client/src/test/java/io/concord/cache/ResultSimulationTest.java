@@ -54,14 +54,14 @@ class ResultSimulationTest {
     private final class CutOff implements Availability.Policy {
         final Availability availability;
         final SimulatedCluster.Link link = cluster.new Link();
-        final WriteOrder state;
+        final CacheState state;
         final TransactionalCall call;
         final List<Long> waits = new ArrayList<>();
 
         CutOff(OnUnavailable choice) {
             availability = new Availability(
                     "prices", new ResultMode(Values.SHARED, choice), new Outage(CompletableFuture::new));
-            state = new WriteOrder(link, this, new EvictionRetries());
+            state = new CacheState(link, this, new EvictionRetries());
             call = new TransactionalCall(state, this);
             link.brokenUntilMillis = 60_000;
             link.timeoutMillis = 5_000;
@@ -182,8 +182,8 @@ class ResultSimulationTest {
     void a_loader_that_hangs_delays_others_for_a_bounded_time(boolean sameInstance, long millis) {
         var link = cluster.new Link();
         ResultPolicy policy = failure -> {};
-        var hung = new Loads(new WriteOrder(link, policy, new EvictionRetries()));
-        var other = sameInstance ? hung : new Loads(new WriteOrder(link, policy, new EvictionRetries()));
+        var hung = new Loads(new CacheState(link, policy, new EvictionRetries()));
+        var other = sameInstance ? hung : new Loads(new CacheState(link, policy, new EvictionRetries()));
         var returnedAt = new AtomicLong();
 
         hung.get(policy, link.slot(1), CompletableFuture::new);
@@ -200,7 +200,7 @@ class ResultSimulationTest {
     @ValueSource(ints = {EvictionRetries.FAILED_MAX, EvictionRetries.FAILED_MAX + 1})
     void too_many_remembered_evictions_clear_the_cache(int evictions) {
         var link = cluster.new Link();
-        var state = new WriteOrder(link, failure -> {}, new EvictionRetries());
+        var state = new CacheState(link, failure -> {}, new EvictionRetries());
         var call = new TransactionalCall(state, state.policy());
         call.fill(link.slot(0), "tea", link.stamp());
         cluster.run();

@@ -1,6 +1,7 @@
 package io.concord.cache;
 
 import io.concord.cache.store.Backend;
+import io.concord.cache.store.Retention;
 import io.concord.cache.store.Scope;
 import io.concord.cache.store.Stages;
 import io.concord.core.model.Key;
@@ -93,7 +94,7 @@ final class SimulatedCluster {
         int timeoutMillis;
 
         boolean isSometimesFull = true;
-        boolean keepsEntries;
+        Retention retention = Retention.NONE;
 
         /** How many of the next batches a recall splits. */
         int splits;
@@ -157,8 +158,8 @@ final class SimulatedCluster {
         }
 
         @Override
-        public boolean keepsEntries() {
-            return keepsEntries;
+        public Retention retention() {
+            return retention;
         }
 
         @Override

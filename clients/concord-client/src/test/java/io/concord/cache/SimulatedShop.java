@@ -89,7 +89,7 @@ final class SimulatedShop {
         private final Availability availability;
         private final Outage outage;
         private final SimulatedCluster.Link link = cluster.new Link();
-        private final WriteOrder state;
+        private final CacheState state;
         private final TransactionalCall call;
         private final Loads sharedLoads;
         private final List<Change> promised = new ArrayList<>();
@@ -99,7 +99,7 @@ final class SimulatedShop {
         Instance(Set<Safeguard> safeguards, Outage outage) {
             availability = new Availability("prices", new ResultMode(Values.SHARED, OnUnavailable.MISS), outage);
             this.outage = outage;
-            state = new WriteOrder(link, this, new EvictionRetries(), new Availability.Connection(), safeguards);
+            state = new CacheState(link, this, new EvictionRetries(), new Availability.Connection(), safeguards);
             call = new TransactionalCall(state, this);
             sharedLoads = new Loads(state);
         }

@@ -17,6 +17,7 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import javax.cache.CacheException;
+import javax.cache.integration.CacheWriterException;
 import org.junit.jupiter.api.Test;
 
 /** The client brings no other library into an application. */
@@ -37,6 +38,9 @@ class ClientArchitectureTest {
                 .that()
                 // Only servlet containers load this class.
                 .haveNameNotMatching(".*\\.WebApplicationEnd(\\$.*)?")
+                // Only the adapters for Jakarta EE load this class.
+                .and()
+                .haveNameNotMatching(".*\\.JtaTransactions(\\$.*)?")
                 // Only Hibernate loads these.
                 .and()
                 .resideOutsideOfPackage("io.concord.jcache.hibernate")
@@ -95,8 +99,10 @@ class ClientArchitectureTest {
                 .that()
                 .resideInAPackage("io.concord.cache..")
                 .should()
-                .dependOnClassesThat()
-                .resideInAnyPackage("javax.cache.expiry..", "javax.cache.integration..", "javax.cache.processor..")
+                .dependOnClassesThat(resideInAnyPackage(
+                                "javax.cache.expiry..", "javax.cache.integration..", "javax.cache.processor..")
+                        // The policy for failures passes this exception to the caller.
+                        .and(not(assignableTo(CacheWriterException.class))))
                 .check(CLIENT);
     }
 

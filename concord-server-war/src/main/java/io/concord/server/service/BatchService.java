@@ -80,7 +80,10 @@ public final class BatchService {
                 || view.loans().holders().stream().anyMatch(one -> one.author().equals(caller.author()));
     }
 
-    /** Names the second account of a batch that only keeps values in the caller's memory valid; empty for any other. */
+    /**
+     * Polls and renewals keep the values in a caller's memory valid, so they may use a reserve beyond the caller's rate limit. Returns the
+     * key of that reserve, or empty for any other batch.
+     */
     public Optional<Object> reserveOf(Caller caller, BatchRequest request) {
         return request.operations().size() == 1
                 ? polls.reserveOf(caller.author(), request.operations().get(0))

@@ -3,6 +3,7 @@ package io.concord.caffeine;
 import static java.util.Objects.requireNonNull;
 
 import io.concord.cache.internal.DirectCache;
+import io.concord.cache.internal.EngineManager;
 import java.util.Map;
 import java.util.Properties;
 import javax.cache.CacheManager;
@@ -43,13 +44,13 @@ public final class ConcordCaffeine implements AutoCloseable {
      * @throws IllegalArgumentException if the manager belongs to another provider
      */
     public static ConcordCaffeine of(CacheManager manager) {
-        return new ConcordCaffeine(manager.unwrap(DirectCache.Source.class));
+        return new ConcordCaffeine(EngineManager.of(manager));
     }
 
     /**
      * Replaces {@code Caffeine.newBuilder()}.
      *
-     * @param name the same in all instances. Each instance can build one cache with this name
+     * @param name the same in all instances. Two caches with one name have their own values, and share their invalidations
      */
     public ConcordCaffeineBuilder<Object, Object> newBuilder(String name) {
         return new ConcordCaffeineBuilder<>(source, requireNonNull(name, "name"));

@@ -1,38 +1,22 @@
 package io.concord.caffeine;
 
-import static java.util.Objects.requireNonNullElse;
-
 import com.github.benmanes.caffeine.cache.Expiry;
 import io.concord.cache.internal.LocalEntries;
-import java.util.Map;
 import java.util.OptionalLong;
-import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** Asks the application's {@link Expiry} for the engine. Thread-safe. */
-final class EntryExpiry implements LocalEntries.Expiry {
-    private final LocalEntries entries;
-    private final @Nullable Expiry<Object, Object> expiry;
-
-    /** The remaining times of the values that puts are replacing. The engine drops such a value before it stores the next one. */
-    private final Map<Object, OptionalLong> replaced = new ConcurrentHashMap<>();
-
-    EntryExpiry(Options options, LocalEntries entries) {
-        this.entries = entries;
-        this.expiry = options.immediateRemoval() == null ? options.expiry() : null;
-        if (expiry != null || options.immediateRemoval() != null) {
-            entries.expireBy(this);
+/**
+ * Asks the application's {@link Expiry} for the engine.
+ *
+ * @param expiry null if each value leaves at once
+ */
+record EntryExpiry(@Nullable Expiry<Object, Object> expiry) implements LocalEntries.Expiry {
+    static void apply(Options options, LocalEntries entries) {
+        if (options.immediateRemoval() != null) {
+            entries.expireBy(new EntryExpiry(null));
+        } else if (options.expiry() != null) {
+            entries.expireBy(new EntryExpiry(options.expiry()));
         }
-    }
-
-    /** Lets the next value of the key count as an update of the present one. Run the result when the put has ended. */
-    Runnable beforePut(Object key) {
-        var left = expiry == null ? OptionalLong.empty() : entries.leftNanos(key);
-        if (left.isEmpty()) {
-            return () -> {};
-        }
-        replaced.put(key, left);
-        return () -> replaced.remove(key, left);
     }
 
     @Override
@@ -40,9 +24,8 @@ final class EntryExpiry implements LocalEntries.Expiry {
         if (expiry == null) {
             return 0;
         }
-        var left = requireNonNullElse(replaced.remove(key), leftNanos);
-        return left.isPresent()
-                ? expiry.expireAfterUpdate(key, value, nowNanos, left.getAsLong())
+        return leftNanos.isPresent()
+                ? expiry.expireAfterUpdate(key, value, nowNanos, leftNanos.getAsLong())
                 : expiry.expireAfterCreate(key, value, nowNanos);
     }
 

@@ -36,7 +36,7 @@ class ManualCache<K, V> implements Cache<K, V> {
         this.source = source;
         this.options = options;
         this.reloader = reloader;
-        this.view = new MapView<>(this, this::reads, options);
+        this.view = new MapView<>(this, this::reads, () -> parts().cache(), options);
         if (!(source instanceof OwnConnection)) {
             // A mistake then stops the start of the application, and the meters exist from the beginning.
             open();

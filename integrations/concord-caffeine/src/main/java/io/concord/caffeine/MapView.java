@@ -24,9 +24,11 @@ final class MapView<K, V> implements ConcurrentMap<K, V> {
 
     private final Cache<K, V> cache;
     private final Supplier<Reads<K, V>> reads;
+    private final Supplier<OpenCache> open;
     private final Options options;
 
-    MapView(Cache<K, V> cache, Supplier<Reads<K, V>> reads, Options options) {
+    MapView(Cache<K, V> cache, Supplier<Reads<K, V>> reads, Supplier<OpenCache> open, Options options) {
+        this.open = open;
         this.cache = cache;
         this.reads = reads;
         this.options = options;
@@ -52,7 +54,7 @@ final class MapView<K, V> implements ConcurrentMap<K, V> {
 
     @Override
     public boolean containsKey(Object key) {
-        return !ignores(key) && reads.get().peek((K) key) != null;
+        return !ignores(key) && reads.get().contains((K) key);
     }
 
     @Override
@@ -134,7 +136,7 @@ final class MapView<K, V> implements ConcurrentMap<K, V> {
     private UnsupportedOperationException notIterable() {
         return new UnsupportedOperationException(
                 cache + " refuses iteration, which would miss the keys of other instances. To remove entries, use"
-                        + " invalidateAll or removeIf. To look at this instance, use ConcordCaffeine.localSnapshot(cache.asMap())");
+                        + " invalidate or invalidateAll. To look at this instance, use ConcordCaffeine.localSnapshot(cache.asMap())");
     }
 
     @Override
@@ -177,6 +179,12 @@ final class MapView<K, V> implements ConcurrentMap<K, V> {
         @Override
         public boolean removeIf(Predicate<? super T> filter) {
             requireNonNull(filter, "filter");
+            open.get()
+                    .entries
+                    .warnOnce(
+                            "is cleared in all instances by each removeIf",
+                            "the filter cannot travel to the other instances, so the hit rate can fall. Call invalidate or"
+                                    + " invalidateAll with the keys. To clear the cache without this warning, call invalidateAll()");
             clear();
             return true;
         }

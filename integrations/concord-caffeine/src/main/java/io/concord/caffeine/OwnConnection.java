@@ -1,6 +1,7 @@
 package io.concord.caffeine;
 
 import io.concord.cache.internal.DirectCache;
+import io.concord.cache.internal.EngineManager;
 import io.concord.jcache.ConcordCachingProvider;
 import java.util.Map;
 import java.util.Properties;
@@ -27,8 +28,7 @@ final class OwnConnection implements DirectCache.Source {
         if (isClosed) {
             throw new IllegalStateException("cache '" + name + "' cannot open: its ConcordCaffeine is closed");
         }
-        return provider.getCacheManager(null, loader, settings)
-                .unwrap(DirectCache.Source.class)
+        return EngineManager.of(provider.getCacheManager(null, loader, settings))
                 .openDirect(name, ofCache, weigher);
     }
 

@@ -3,7 +3,6 @@ package io.concord.caffeine;
 import static java.util.Objects.requireNonNull;
 
 import com.github.benmanes.caffeine.cache.stats.StatsCounter;
-import io.concord.cache.internal.DirectMisses;
 import io.concord.cache.internal.LocalHits;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -24,8 +23,6 @@ final class Reads<K, V> {
     // A hit reads these, so it saves the way through the cache.
     private final LocalHits hits;
     private final StatsCounter stats;
-    private final DirectMisses misses;
-    private final boolean notesEachHit;
 
     /** Tells a bulk read that its loader can only load single keys. */
     static final class NoBulkLoad extends RuntimeException {
@@ -41,76 +38,63 @@ final class Reads<K, V> {
         this.refreshes = refreshes;
         this.hits = cache.framework.hits();
         this.stats = cache.options.stats();
-        this.misses = cache.misses;
-        this.notesEachHit = cache.putAfterMissIsLoad;
     }
 
     @Nullable V get(K key, Function<? super K, ? extends @Nullable V> loader) {
         var value = hits.find(requireNonNull(key, "key"));
-        return value != null ? hit(key, value, stats) : readOrLoad(key, loader, stats);
+        return value != null ? hit(value, stats) : readOrLoad(key, loader, stats);
     }
 
-    private V hit(K key, Object value, StatsCounter counter) {
+    private V hit(Object value, StatsCounter counter) {
         counter.recordHits(1);
-        if (notesEachHit || misses.mayBeOvertaken(key)) {
-            misses.hit(key);
-        }
         return (V) value;
     }
 
-    private @Nullable Object afterPut(K key) {
-        if (!cache.hasPuts) {
-            return null;
-        }
-        synchronized (cache.monitorOf(key)) {
-            return hits.find(key);
-        }
-    }
-
     private @Nullable V readOrLoad(K key, Function<? super K, ? extends @Nullable V> loader, StatsCounter counter) {
-        var put = afterPut(key);
-        if (put != null) {
-            return hit(key, put, counter);
-        }
         return cache.removals.<@Nullable V>during(() -> {
             var load = new SingleLoad<K>(cache, key, loader, counter);
             var value = load.readOrRun();
-            return value == null || load.hasRun() ? (V) value : hit(key, refreshes.afterHit(key, (V) value), counter);
+            if (value == null || load.hasRun()) {
+                return (V) value;
+            }
+            cache.calls.hit(key);
+            return hit(refreshes.afterHit(key, (V) value), counter);
         });
     }
 
     /** After a miss, this thread's next put of the key may be a load. */
     @Nullable V getIfPresent(K key, StatsCounter counter) {
-        var value = read(requireNonNull(key, "key"), counter);
-        if (value == null) {
-            misses.missed(key, cache.framework.engine().stamp());
-        }
-        return value;
+        var value = hits.find(requireNonNull(key, "key"));
+        return value != null
+                ? hit(value, counter)
+                : counted(
+                        key,
+                        cache.calls.get(key, () -> cache.framework.results().get(key)),
+                        counter);
     }
 
-    private @Nullable V read(K key, StatsCounter counter) {
+    private @Nullable V read(K key) {
         var value = hits.find(key);
-        value = value != null ? value : afterPut(key);
-        if (value != null) {
-            return hit(key, value, counter);
-        }
-        value = cache.framework.results().get(key);
-        if (value == null) {
+        return value != null
+                ? hit(value, stats)
+                : counted(key, cache.framework.results().get(key), stats);
+    }
+
+    private @Nullable V counted(K key, @Nullable Object found, StatsCounter counter) {
+        if (found == null) {
             counter.recordMisses(1);
             return null;
         }
-        return hit(key, refreshes.afterHit(key, (V) value), counter);
+        return hit(refreshes.afterHit(key, (V) found), counter);
     }
 
     /** Like {@link #getIfPresent}, but counts no use and starts no refresh. */
     @Nullable V peek(K key) {
-        var value = cache.peek(requireNonNull(key, "key"));
-        if (value == null) {
-            misses.missed(key, cache.framework.engine().stamp());
-        } else {
-            misses.hit(key);
-        }
-        return (V) value;
+        return (V) cache.calls.get(requireNonNull(key, "key"), () -> cache.peek(key));
+    }
+
+    boolean contains(K key) {
+        return cache.calls.contains(requireNonNull(key, "key"), () -> cache.peek(key)) != null;
     }
 
     /** Makes a change, and returns the value that this instance had. If the read fails in an outage, the engine still gets the change. */
@@ -127,11 +111,7 @@ final class Reads<K, V> {
     }
 
     Map<K, V> getAllPresent(Set<K> keys) {
-        var found = collect(keys, key -> read(key, stats));
-        if (found.size() < keys.size()) {
-            misses.missedAll(without(keys, found), cache.framework.engine().stamp());
-        }
-        return found;
+        return cache.calls.getAll(keys, () -> collect(keys, this::read));
     }
 
     /** If a load fails, the keys after it count as misses. */
@@ -152,7 +132,8 @@ final class Reads<K, V> {
             Set<K> keys,
             Function<? super Set<K>, ? extends Map<? extends K, ? extends V>> loader,
             Function<K, @Nullable V> single) {
-        var found = collect(keys, key -> read(key, stats));
+        var found = collect(keys, this::read);
+        found.keySet().forEach(cache.calls::hit);
         if (found.size() == keys.size()) {
             return found;
         }
@@ -180,15 +161,17 @@ final class Reads<K, V> {
 
     private Map<? extends K, ? extends V> loadAll(
             Set<K> keys, Function<? super Set<K>, ? extends Map<? extends K, ? extends V>> loader) {
-        keys.forEach(misses::forget);
+        keys.forEach(cache.calls::forget);
         long stamp = cache.framework.engine().stamp();
         var loaded = cache.framework.<Map<? extends K, ? extends V>>load(
                 () -> requireNonNull(loader.apply(keys), "the loaded map"));
-        loaded.result()
-                .forEach((key, value) -> cache.fill(
-                        requireNonNull(key, "a loaded key"),
-                        loaded.toStore().apply(requireNonNull(value, "a loaded value")),
-                        stamp));
+        loaded.result().forEach((key, value) -> {
+            var stored = loaded.toStore().apply(requireNonNull(value, "a loaded value"));
+            cache.fill(
+                    requireNonNull(key, "a loaded key"),
+                    stored,
+                    () -> cache.framework.results().fill(key, stored, stamp));
+        });
         return loaded.result();
     }
 

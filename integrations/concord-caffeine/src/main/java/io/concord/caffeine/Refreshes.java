@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import com.github.benmanes.caffeine.cache.CacheLoader;
 import io.concord.cache.internal.DirectCache;
+import io.concord.cache.internal.QueuedRefreshes;
 import io.concord.cache.internal.Refresh;
 import io.concord.jcache.api.DerivedValue;
 import java.util.Collections;
@@ -31,6 +32,8 @@ final class Refreshes<K, V> {
     /** The newest reload of each key. */
     private final Map<K, CompletableFuture<V>> running = new ConcurrentHashMap<>();
 
+    private final QueuedRefreshes<V> queue = new QueuedRefreshes<>();
+
     Refreshes(OpenCache cache, @Nullable CacheLoader<? super K, V> loader) {
         this.cache = cache;
         this.framework = cache.framework;
@@ -44,7 +47,7 @@ final class Refreshes<K, V> {
 
     /** Starts a reload if the value is due. Returns the new value if that reload has ended already, and otherwise the present one. */
     V afterHit(K key, V present) {
-        var claim = loader == null ? null : Refresh.claim(framework.engine(), key);
+        var claim = loader == null ? null : framework.engine().claimRefresh(key);
         if (claim == null) {
             return present;
         }
@@ -58,17 +61,21 @@ final class Refreshes<K, V> {
                     return (V) DerivedValue.plain(value);
                 });
         return requireNonNullElse(
-                watched(key, stored, since, claim::cancel)
+                watched(key, stored, since, () -> {
+                            framework.engine().countLoad(since);
+                            claim.cancel();
+                        })
                         .exceptionally(logged -> null)
                         .getNow(null),
                 present);
     }
 
     private void end(K key, @Nullable Object stored, Refresh claim) {
-        if (stored != null && !isReported(key, DerivedValue.plain(stored), DerivedValue.plain(claim.value()))) {
-            cache.fill(key, stored, claim.stamp());
+        if (stored == null || isReported(key, DerivedValue.plain(stored), DerivedValue.plain(claim.value()))) {
+            claim.store(null);
+        } else {
+            cache.fill(key, stored, () -> claim.store(stored));
         }
-        claim.succeed();
     }
 
     /** Returns whether a reload has returned the old object after it has left the cache. The listener may have closed that object. */
@@ -87,19 +94,24 @@ final class Refreshes<K, V> {
                                 value -> value == null ? null : loaded.toStore().apply(value)));
     }
 
-    /** Loads and then puts. It joins no running reload, because that reload can have read its data before the caller's change. */
+    /** Loads and then puts, see {@link QueuedRefreshes}. */
     CompletableFuture<V> refresh(K key) {
-        cache.misses.forget(key);
+        cache.calls.forget(key);
+        return queue.run(key, () -> loadAndPut(key));
+    }
+
+    private CompletableFuture<V> loadAndPut(K key) {
         cache.awaitLease();
         // The loader may return the old value, so that value must be valid after the stamp.
         long stamp = framework.engine().stamp();
         long since = System.nanoTime();
         var old = (V) cache.peek(key);
         var loading = reload(key, old, executor);
-        var stored = loading.thenApply(value -> {
-            new Writes(cache).replace(key, isReported(key, value, old) ? null : value, stamp);
-            return value;
-        });
+        var stored = loading.whenComplete((value, failure) -> framework.engine().countLoad(since))
+                .thenApply(value -> {
+                    new Writes(cache).replace(key, isReported(key, value, old) ? null : value, stamp);
+                    return value;
+                });
         return watched(key, stored, since, () -> loading.cancel(false));
     }
 
@@ -124,7 +136,6 @@ final class Refreshes<K, V> {
         reload.whenComplete((value, failure) -> {
             running.remove(key, result);
             cache.countLoad(value != null, sinceNanos);
-            framework.engine().countLoad(sinceNanos);
             if (failure == null) {
                 result.complete(value);
             } else {

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Turns the engine's drops into removal events and eviction counts. A listener may close each value that it gets. So it gets each value
- * once, also one that the engine has refused, and never one that stays in the cache. Thread-safe.
+ * once, also that of a refused put, but never one that stays in the cache. It gets no refused load, because the caller of {@code get} has
+ * that value. Thread-safe.
  */
 final class Removals implements LocalEntries.Listener {
 
@@ -78,7 +79,16 @@ final class Removals implements LocalEntries.Listener {
     }
 
     /** Call it before the engine gets a value. Run the result when the engine has decided: it reports a value that was not stored. */
-    Runnable offer(Object key, Object value, boolean isPut) {
+    Runnable offerPut(Object key, Object value) {
+        return offer(key, value, true);
+    }
+
+    /** Like {@link #offerPut}, but its result reports nothing. */
+    Runnable offerLoad(Object key, Object value) {
+        return offer(key, value, false);
+    }
+
+    private Runnable offer(Object key, Object value, boolean isPut) {
         if (calls == null) {
             return () -> {};
         }
@@ -93,7 +103,7 @@ final class Removals implements LocalEntries.Listener {
                     (same, all) -> all.size() == 1
                             ? null
                             : all.stream().filter(other -> other != offer).toList());
-            var present = offer.isStored ? value : entries.peek(key);
+            var present = offer.isStored || !isPut ? value : entries.peek(key);
             if (present != value) {
                 report(key, value, present == null ? RemovalCause.EXPLICIT : RemovalCause.REPLACED);
             }

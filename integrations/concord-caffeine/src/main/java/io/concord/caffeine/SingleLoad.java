@@ -69,7 +69,7 @@ final class SingleLoad<K> {
     private Object run() {
         hasRun = true;
         reads.recordMisses(1);
-        cache.misses.forget(key);
+        cache.calls.forget(key);
         long since = System.nanoTime();
         Object value = null;
         Throwable failure = null;
@@ -83,7 +83,7 @@ final class SingleLoad<K> {
             throw new NoValue(
                     failure, readsCurrentData() && !Thread.currentThread().isInterrupted() ? loader : null, since);
         }
-        offer = cache.removals.offer(key, value, false);
+        offer = cache.removals.offerLoad(key, value);
         return value;
     }
 

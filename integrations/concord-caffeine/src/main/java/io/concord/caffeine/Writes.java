@@ -2,14 +2,13 @@ package io.concord.caffeine;
 
 import static java.util.Objects.requireNonNullElse;
 
+import io.concord.cache.internal.DirectPut;
+import io.concord.cache.internal.EngineCache;
 import io.concord.jcache.api.CacheTransaction;
-import io.concord.jcache.api.CachedResults;
 import io.concord.jcache.api.CallContext;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -25,17 +24,17 @@ record Writes(OpenCache cache) {
     private static final int PUTS_PER_WAIT_MAX = 256;
 
     void invalidateAll() {
-        cache.misses.forget();
-        change(CachedResults::clear);
+        cache.calls.forgetAll();
+        change(EngineCache::clear);
     }
 
     void invalidate(Collection<?> keys) {
-        keys.forEach(cache.misses::forget);
+        keys.forEach(cache.calls::evicting);
         inParts(List.copyOf(keys), EVICTIONS_PER_WAIT_MAX, part -> change(results -> evict(results, part)));
     }
 
     /** Several keys travel as one notice. */
-    private CompletionStage<?> evict(CachedResults results, List<?> keys) {
+    private CompletionStage<?> evict(EngineCache results, List<?> keys) {
         if (keys.size() == 1 || cache.isInTransaction()) {
             return startAll(keys, results::evict);
         }
@@ -56,57 +55,31 @@ record Writes(OpenCache cache) {
         inParts(
                 all,
                 PUTS_PER_WAIT_MAX,
-                part -> change(
-                        results -> startAll(part, entry -> put(results, entry.getKey(), entry.getValue(), since))));
-    }
-
-    private CompletionStage<?> put(CachedResults results, Object key, Object value, OptionalLong since) {
-        var miss = cache.misses.take(key);
-        cache.misses.overtake(key);
-        if (miss == null) {
-            return store(
-                    results,
-                    key,
-                    value,
-                    puts -> since.isPresent()
-                            ? puts.put(key, value, Set.of(), since.getAsLong())
-                            : puts.put(key, value, Set.of()));
-        }
-        long stamp = miss.stampOfPut(key, results, cache.entries);
-        if (cache.putAfterMissIsLoad && miss.precedesLoad()) {
-            cache.fill(key, value, stamp);
-            return CompletableFuture.completedFuture(true);
-        }
-        return store(results, key, value, puts -> puts.fillOrEvict(key, value, stamp));
+                part -> change(results -> startAll(part, entry -> {
+                    var put = cache.calls.beginPut(entry.getKey()).inTransaction(since);
+                    return store(results, entry.getKey(), entry.getValue(), put);
+                })));
     }
 
     /** Puts the result of a refresh. Only evicts the key if it has no value, or has changed since the stamp. */
     void replace(Object key, @Nullable Object value, long stamp) {
-        cache.misses.overtake(key);
         change(results -> value == null
                 ? results.evict(key)
-                : store(results, key, value, puts -> puts.fillOrEvict(key, value, stamp)));
+                : store(results, key, value, cache.calls.beginPutOfRefresh(key, stamp)));
     }
 
-    private CompletionStage<?> store(
-            CachedResults results, Object key, Object value, Function<CachedResults, CompletionStage<?>> put) {
-        if (cache.isInTransaction()) {
+    private CompletionStage<?> store(EngineCache results, Object key, Object value, DirectPut put) {
+        if (cache.isInTransaction() && !put.isLoad()) {
             // The listener gets the present value before the commit, so that object must not return to the cache.
             boolean isReported = cache.options.listener() != null && cache.entries.peek(key) == value;
-            return isReported ? results.evict(key) : put.apply(results.forDirectPuts());
+            return isReported ? results.evict(key) : put.start(results.forDirectPuts(), key, value);
         }
-        cache.hasPuts = true;
-        synchronized (cache.monitorOf(key)) {
-            var offer = cache.removals.offer(key, value, true);
-            var update = cache.expiry.beforePut(key);
-            return start(results.forDirectPuts(), put).whenComplete((done, failure) -> {
-                update.run();
-                offer.run();
-            });
-        }
+        var offer = put.isLoad() ? cache.removals.offerLoad(key, value) : cache.removals.offerPut(key, value);
+        return start(results.forDirectPuts(), puts -> put.start(puts, key, value))
+                .whenComplete((done, failure) -> offer.run());
     }
 
-    private void change(Function<CachedResults, CompletionStage<?>> changes) {
+    private void change(Function<EngineCache, CompletionStage<?>> changes) {
         cache.removals.run(() -> {
             cache.removals.beforeChange();
             cache.framework.change(changes);

@@ -19,6 +19,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.logging.Logger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
@@ -84,9 +85,7 @@ class CachesTest {
     @Test
     void mistakes_name_their_remedy() {
         var sharing = INSTANCES.add(Map.of("caches." + name + ".preset", "shared"));
-        build(builder(INSTANCES.first));
 
-        assertThatThrownBy(() -> build(builder(INSTANCES.first))).hasMessageContaining("another name");
         assertThatThrownBy(() -> build(builder(sharing)))
                 .hasMessageEndingWith("remove concord.client.caches." + name + ".preset");
         assertThatThrownBy(() -> builder(sharing).maximumSize(-1)).isInstanceOf(IllegalArgumentException.class);
@@ -201,6 +200,27 @@ class CachesTest {
     }
 
     @Test
+    void remove_if_clears_all_instances_and_warns_once() {
+        var own = build(builder(INSTANCES.first));
+        var other = build(builder(INSTANCES.second));
+        var log = Logger.getLogger("io.concord.cache.local.Subscription");
+        var warnings = new ConcurrentLinkedQueue<String>();
+        assertThat(other.get(2)).isEqualTo("user 2");
+
+        log.setFilter(line -> !warnings.add(line.getMessage()));
+        try {
+            own.asMap().keySet().removeIf(key -> key == 1);
+            own.asMap().values().removeIf(String::isEmpty);
+        } finally {
+            log.setFilter(null);
+        }
+
+        assertThat(other.getIfPresent(2)).isNull();
+        assertThat(warnings).singleElement().asString().contains(name, "removeIf", "all instances", "invalidate");
+        assertThatThrownBy(own.asMap().keySet()::iterator).hasMessageNotContaining("removeIf");
+    }
+
+    @Test
     void the_map_refuses_what_is_right_in_one_instance_only() {
         var map = builder(INSTANCES.first).build().asMap();
 
@@ -222,6 +242,7 @@ class CachesTest {
             try (var outage = own.store.makeUnavailable()) {
                 tolerant.invalidateAll(List.of(1, 2));
                 assertThat(tolerant.get(1)).isEqualTo("user 1");
+                assertThat(events).doesNotContain("user 1 EXPLICIT");
                 assertThatThrownBy(() -> strict.invalidateAll(List.of(3, 4))).isInstanceOf(ConcordCacheException.class);
             }
 

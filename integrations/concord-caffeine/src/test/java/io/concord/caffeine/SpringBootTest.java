@@ -219,6 +219,21 @@ class SpringBootTest {
     }
 
     @Test
+    void a_cache_that_is_built_again_starts_empty_and_follows_transactions() {
+        var earlier = cache(first, "rebuilt");
+        assertThat(earlier.getAll(List.of(19, 20))).hasSize(2);
+
+        var later = cache(first, "rebuilt");
+        inTransaction(first, transaction -> {
+            later.invalidate(19);
+            elsewhere(() -> assertThat(earlier.getIfPresent(19)).isZero());
+        });
+
+        assertThat(later.estimatedSize()).isZero();
+        assertThat(ConcordCaffeine.localSnapshot(earlier.asMap())).containsOnlyKeys(20);
+    }
+
+    @Test
     void the_settings_of_a_cache_that_is_built_after_the_start_cause_no_warning() {
         var log = Logger.getLogger("io.concord.spring.boot.JCacheSettings");
         var warnings = new ArrayList<String>();

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -47,7 +48,8 @@ class StaleValuesTest {
     private final AtomicLongArray rows = new AtomicLongArray(KEYS);
     private final CompletableFuture<Boolean> hasRead = new CompletableFuture<>();
     private final CompletableFuture<Boolean> mayEnd = new CompletableFuture<>();
-    private final Set<Row> open = Collections.synchronizedSet(Collections.newSetFromMap(new IdentityHashMap<>()));
+    private final Set<Row> closed = Collections.synchronizedSet(Collections.newSetFromMap(new IdentityHashMap<>()));
+    private final Queue<Row> stored = new ConcurrentLinkedQueue<>();
     private final Queue<Row> closedTwice = new ConcurrentLinkedQueue<>();
     private volatile Runnable afterRead = Thread::yield;
 
@@ -75,7 +77,7 @@ class StaleValuesTest {
                 .refreshAfterWrite(refresh)
                 .executor(executor)
                 .removalListener((Integer key, Row row, RemovalCause cause) -> {
-                    if (!open.remove(row)) {
+                    if (!closed.add(row)) {
                         closedTwice.add(row);
                     }
                 })
@@ -84,9 +86,14 @@ class StaleValuesTest {
 
     private Row load(int key) {
         var row = new Row(rows.get(key));
-        open.add(row);
+
         afterRead.run();
         return row;
+    }
+
+    private void put(LoadingCache<Integer, Row> cache, int key, Row row) {
+        stored.add(row);
+        cache.put(key, row);
     }
 
     private void holdFirstLoad() {
@@ -104,7 +111,7 @@ class StaleValuesTest {
             case GET_THEN_PUT ->
                 requireNonNullElseGet(cache.getIfPresent(key), () -> {
                     var row = load(key);
-                    cache.put(key, row);
+                    put(cache, key, row);
                     return row;
                 });
         };
@@ -116,7 +123,7 @@ class StaleValuesTest {
             case INVALIDATE -> cache.invalidate(key);
             case INVALIDATE_KEYS -> cache.invalidateAll(List.of(key, KEYS));
             case INVALIDATE_ALL -> cache.invalidateAll();
-            case PUT -> cache.put(key, load(key));
+            case PUT -> put(cache, key, load(key));
             case REMOVE_IF -> cache.asMap().keySet().removeIf(other -> other == key);
             case REFRESH -> cache.refresh(key).join();
         }
@@ -146,6 +153,23 @@ class StaleValuesTest {
         slow.get();
 
         assertThat(List.of(reader.get(7), writer.get(7))).containsOnly(new Row(1));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"GET", "GET_ALL", "REFRESH_AHEAD"})
+    void the_listener_gets_no_value_that_a_racing_read_returns(Read read) {
+        var writer = cache(INSTANCES.first, HOUR, Runnable::run);
+        var reader = cache(INSTANCES.second, HOUR, Runnable::run);
+        if (read == Read.REFRESH_AHEAD) {
+            assertThat(reader.get(7).version()).isZero();
+            INSTANCES.store.advance(HOUR.multipliedBy(2));
+        }
+        afterRead = () -> change(writer, Change.INVALIDATE, 7);
+
+        var row = read(reader, read, 7);
+
+        assertThat(closed.contains(row)).isFalse();
+        assertThat(reader.getIfPresent(7)).isNull();
     }
 
     /** A load in an outage, or one that a table has outdated, can be joined although its data has changed. */
@@ -210,9 +234,11 @@ class StaleValuesTest {
         for (var thread : INSTANCES.pool.invokeAll(threads.toList())) {
             thread.get();
         }
+        caches.forEach(cache ->
+                stored.addAll(ConcordCaffeine.localSnapshot(cache.asMap()).values()));
         caches.get(0).invalidateAll();
 
-        await().until(open::isEmpty);
+        await().until(() -> closed.containsAll(stored));
         assertThat(closedTwice).isEmpty();
     }
 }

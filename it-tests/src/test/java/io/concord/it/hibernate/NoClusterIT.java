@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.concord.cache.internal.OutageSource;
+import io.concord.cache.internal.EngineManager;
 import io.concord.embedded.EmbeddedConcord;
 import io.concord.jcache.ConcordCachingProvider;
 import io.concord.jcache.api.ConcordCaches;
@@ -84,7 +84,7 @@ class NoClusterIT {
 
             var manager = provider.getCacheManager(null, null, settings).unwrap(ConcordCaches.class);
 
-            assertThat(OutageSource.of(manager).isPresent()).isFalse();
+            assertThat(EngineManager.outageOf(manager).isPresent()).isFalse();
         }
     }
 

@@ -1,6 +1,7 @@
 package io.concord.cache.internal;
 
 import io.concord.cache.store.Backend;
+import io.concord.cache.store.Retention;
 import io.concord.cache.store.Stages;
 import io.concord.jcache.api.OnUnavailable;
 import io.concord.jcache.api.Outage;
@@ -208,7 +209,7 @@ public final class Availability {
 
     /** The time of a loader or a writer is the application's own. A miss in a cache of state could reset a counter. */
     public boolean limitsReads() {
-        return !mode.needsCluster() && !store().hasLoaderOrWriter() && !store().keepsEntries();
+        return !mode.needsCluster() && !store().hasLoaderOrWriter() && store().retention() == Retention.NONE;
     }
 
     /** Returns whether reads have stopped waiting. */
@@ -230,7 +231,7 @@ public final class Availability {
             return CompletableFuture.completedFuture(otherwise.get());
         }
         var begun = read.get();
-        return outage == null || store().keepsEntries()
+        return outage == null || store().retention() != Retention.NONE
                 ? begun
                 : store().endsWithin(begun, OWN_CHANGES_NANOS)
                         .thenCompose(hasEnded -> hasEnded ? begun : leave(begun, lateChanges, otherwise));

@@ -1,8 +1,5 @@
 package io.concord.cache.internal;
 
-import static java.util.Objects.requireNonNull;
-
-import io.concord.jcache.api.CachedResults;
 import io.concord.jcache.api.CallContext;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -18,10 +15,10 @@ import org.jspecify.annotations.Nullable;
  * uses the transaction of the calling thread. Thread-safe.
  */
 public interface DirectCache {
-    /** Opens such caches. The client's managers and Spring's manager unwrap to it, and in CDI it is a bean. */
+    /** Opens such caches. An {@link EngineManager} is one, Spring's manager unwraps to one, and in CDI it is a bean. */
     interface Source {
         /**
-         * Does not wait for the cluster. See {@link FrameworkSettings.OfManager#openLocal}.
+         * Does not wait for the cluster. See {@link EngineManager#openLocal}.
          *
          * @param weigher null to estimate the bytes of each value
          */
@@ -29,43 +26,39 @@ public interface DirectCache {
                 String name, Map<String, String> settings, @Nullable ToLongBiFunction<Object, Object> weigher);
     }
 
-    /** A loader's result, and a function that gives each of its values the form for {@link CachedResults#fill}. */
+    /** A loader's result, and a function that gives each of its values the form for {@link EngineCache#fill}. */
     record Loaded<T>(T result, UnaryOperator<Object> toStore) {}
 
-    /** Returns the engine's own view, which implements the other interfaces of this package. */
-    CachedResults engine();
+    /** Returns the view for all uses but reads and fills. */
+    EngineCache engine();
 
     /** Returns the view for reads and fills. */
-    default CachedResults results() {
+    default EngineCache results() {
         return engine();
     }
 
+    DirectCalls calls();
+
     default LocalHits hits() {
-        return requireNonNull(((LocalHits.Source) engine()).localHits());
+        return calls();
     }
 
     CallContext context();
 
-    /** See {@link CachedResults#get(Object, Supplier)}. */
-    default Object get(Object key, Supplier<Object> loader) {
-        return results().get(key, () -> load(loader).result());
-    }
+    /** See {@link EngineCache#get(Object, Supplier)}. It refreshes no value. */
+    Object get(Object key, Supplier<Object> loader);
 
     /** Runs a loader whose values the caller fills in. It may return a map or a future. */
-    default <T> Loaded<T> load(Supplier<T> loader) {
-        return new Loaded<>(loader.get(), UnaryOperator.identity());
-    }
+    <T> Loaded<T> load(Supplier<T> loader);
 
     /** Returns whether the cache stores only values whose SQL has run within {@link #load} or {@link #get}. */
     default boolean followsDatabase() {
         return false;
     }
 
-    /** Call it before direct puts. Returns the stamp from which their values date; empty if they date from now. */
-    default OptionalLong beginPuts() {
-        return OptionalLong.empty();
-    }
+    /** Call it before direct puts. Returns the stamp for {@link DirectPut#inTransaction}. */
+    OptionalLong beginPuts();
 
     /** Starts changes, and waits for them. In a transaction, its end sends them and waits. */
-    void change(Function<CachedResults, CompletionStage<?>> changes);
+    void change(Function<EngineCache, CompletionStage<?>> changes);
 }

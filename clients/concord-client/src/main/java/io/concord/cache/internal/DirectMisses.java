@@ -1,25 +1,27 @@
 package io.concord.cache.internal;
 
-import io.concord.jcache.api.CachedResults;
-import io.concord.jcache.api.UnsupportedKeyException;
+import io.concord.cache.objects.HeapSize;
 import java.lang.ref.WeakReference;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.WeakHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicIntegerArray;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** The last misses of each thread in one cache. If the thread then puts one of these keys, the value may be a load. */
+/**
+ * The misses of each thread in one cache that no put has followed. If the thread then puts one of these keys, the value may be a load.
+ * All threads together keep about a megabyte of misses. Beyond that, {@link DroppedMisses} stands in for the older ones. Thread-safe.
+ */
 public final class DirectMisses {
-    private static final int MISSES_MAX = 1024;
-    private static final int BUCKETS = 512;
-    private static final long RECENT_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-    /** The longest load that is recognized. */
-    private static final long KEPT_NANOS = TimeUnit.MINUTES.toNanos(10);
+    private static final long BYTES_MAX = 1 << 20;
+    private static final int BYTES_WITHOUT_KEY = 120;
+    private static final int BUCKETS = 512;
 
     /** A pooled thread refers to its keys only weakly, so that it keeps no class of a stopped application. */
     // Justification: each cache has its own misses, and lives as long as the application.
@@ -28,193 +30,191 @@ public final class DirectMisses {
 
     private final Map<Thread, OfThread> owners = Collections.synchronizedMap(new WeakHashMap<>());
 
-    /** Counts the misses of all threads that no put has followed, by their hash codes. A count that is too high only costs time. */
+    /** Counts the keys of all threads by their hash codes. A count that is too high only costs time. */
     private final AtomicIntegerArray open = new AtomicIntegerArray(BUCKETS);
 
-    private volatile boolean hasOvertaken;
+    private final AtomicLong bytesSinceCheck = new AtomicLong();
+    private final LongSupplier clock;
     private volatile boolean hasDropped;
 
-    /**
-     * The misses of one key. A later read does not renew the stamp, because Shiro reads the key again between its load and its put.
-     *
-     * @param stamp the stamp of the first miss
-     * @param lastStamp the stamp of the last miss; {@link Long#MAX_VALUE} if the thread has seen the state of the key since
-     * @param nanos the {@link System#nanoTime} of the last miss
-     * @param isLastRead whether the thread's last read of the key was a miss
-     */
-    public record Miss(long stamp, long lastStamp, long nanos, boolean isLastRead) {
-        /** After a minute, the put more likely belongs to another request. */
-        public boolean isRecent() {
-            return System.nanoTime() - nanos < RECENT_NANOS;
-        }
-
-        /** Returns whether {@code put-after-miss=load} applies to a put that comes now. */
-        public boolean precedesLoad() {
-            return isLastRead && isRecent();
-        }
-
-        /**
-         * A pooled thread keeps the misses of earlier requests. So a later read of the key lets its put overwrite the puts of this instance.
-         * After a removal the first miss still counts, because Shiro reads the key again between its load and its put.
-         */
-        public long stampOfPut(Object key, CachedResults results, LocalEntries entries) {
-            // The stamp comes first, so that the engine sees each removal that the test does not.
-            long renewed = Math.min(lastStamp, results.stamp());
-            try {
-                return renewed <= stamp || !results.isLocal() || entries.isRemovedSince(key, stamp) ? stamp : renewed;
-            } catch (UnsupportedKeyException reportedByPut) {
-                return stamp;
-            }
-        }
-
-        private boolean isKeptAt(long nowNanos) {
-            return nowNanos - nanos < KEPT_NANOS;
-        }
-
-        private Miss then(Miss later) {
-            return isKeptAt(later.nanos)
-                    ? new Miss(Math.min(stamp, later.stamp), later.lastStamp, later.nanos, later.isLastRead)
-                    : later;
-        }
-
-        private Miss seen(boolean isPresent) {
-            return new Miss(stamp, Long.MAX_VALUE, nanos, isLastRead && !isPresent);
+    /** @param miss null if the thread has changed the key since its last miss, so that no dropped miss counts for it */
+    private record Noted(@Nullable Miss miss, int hash, long bytes) {
+        Noted with(@Nullable Miss next) {
+            return new Noted(next, hash, bytes);
         }
     }
 
+    /** @param clock returns nanoseconds */
+    public DirectMisses(LongSupplier clock) {
+        this.clock = clock;
+    }
+
+    /** Only {@link #makeRoom} uses the misses of another thread. */
     private final class OfThread {
-        final Map<Object, Miss> byKey = new LinkedHashMap<>();
-
-        /** The oldest recent miss that had no room. It stands in for as many puts as there are such misses. */
-        @Nullable Miss firstDropped;
-
-        long dropped;
+        private final DroppedMisses dropped = new DroppedMisses();
+        private Map<Object, Noted> byKey = new LinkedHashMap<>();
+        private long bytes;
 
         /** The last key that the thread has seen since its last miss, if there are dropped misses. */
-        @Nullable Object lastSeen;
+        private @Nullable Object lastSeen;
 
-        void add(Object key, Miss miss) {
-            int before = byKey.size();
-            byKey.merge(key, miss, Miss::then);
-            if (byKey.size() > before) {
-                open.incrementAndGet(bucket(key));
+        synchronized void add(Object key, Miss miss) {
+            var known = byKey.get(key);
+            if (known == null) {
+                note(key, miss);
+            } else {
+                byKey.put(
+                        key,
+                        known.with(known.miss() == null ? miss : known.miss().then(miss)));
             }
             lastSeen = null;
         }
 
-        @Nullable Miss remove(Object key) {
-            var miss = byKey.remove(key);
-            if (miss != null) {
-                open.decrementAndGet(bucket(key));
+        private void note(Object key, @Nullable Miss miss) {
+            var noted =
+                    new Noted(miss, key.hashCode(), BYTES_WITHOUT_KEY + HeapSize.of(key, key, BYTES_MAX, type -> {}));
+            byKey.put(key, noted);
+            bytes += noted.bytes();
+            bytesSinceCheck.addAndGet(noted.bytes());
+            open.incrementAndGet(bucket(noted.hash()));
+        }
+
+        private void release(Noted noted) {
+            bytes -= noted.bytes();
+            open.decrementAndGet(bucket(noted.hash()));
+        }
+
+        synchronized void see(Object key, boolean isPresent) {
+            byKey.computeIfPresent(
+                    key,
+                    (same, noted) -> noted.miss() == null
+                            ? noted
+                            : noted.with(noted.miss().seen(isPresent)));
+            lastSeen = dropped.isEmpty() ? null : key;
+        }
+
+        synchronized @Nullable Miss find(Object key) {
+            var noted = byKey.get(key);
+            var miss = noted != null ? noted.miss() : dropped.find(key.hashCode(), clock.getAsLong());
+            if (miss == null || !miss.isKeptAt(clock.getAsLong())) {
+                return null;
+            }
+            return noted == null && key.equals(lastSeen) ? miss.seen(true) : miss;
+        }
+
+        synchronized @Nullable Miss take(Object key) {
+            var miss = find(key);
+            var noted = byKey.remove(key);
+            if (noted == null) {
+                dropped.take(key.hashCode());
+            } else {
+                release(noted);
+                // The table of a map never shrinks.
+                byKey = byKey.isEmpty() ? new LinkedHashMap<>() : byKey;
             }
             return miss;
         }
 
-        void makeRoom() {
-            while (byKey.size() >= MISSES_MAX) {
-                var oldest = byKey.values().iterator();
-                var miss = oldest.next();
+        /** Keeps a dropped miss from counting for the key again. Returns whether that has taken room. */
+        synchronized boolean settle(Object key) {
+            boolean mayBeDropped = !dropped.isEmpty() && dropped.find(key.hashCode(), clock.getAsLong()) != null;
+            if (mayBeDropped) {
+                note(key, null);
+            }
+            return mayBeDropped;
+        }
+
+        synchronized long bytes() {
+            return bytes;
+        }
+
+        /** Keeps the newest miss in any case, because its load is probably running. */
+        synchronized void shrinkTo(long bytesMax) {
+            if (bytes <= bytesMax) {
+                return;
+            }
+            var oldest = byKey.values().iterator();
+            while (bytes > bytesMax && byKey.size() > 1) {
+                var noted = oldest.next();
                 oldest.remove();
-                if (firstDropped == null || dropped == 0 || !firstDropped.isRecent()) {
-                    firstDropped = new Miss(miss.stamp, miss.stamp, miss.nanos, false);
-                    dropped = 0;
+                if (noted.miss() != null && noted.miss().isKeptAt(clock.getAsLong())) {
                     hasDropped = true;
+                    dropped.add(noted.hash(), noted.miss());
                 }
-                dropped++;
+                release(noted);
             }
+            byKey = new LinkedHashMap<>(byKey);
         }
 
-        @Nullable Miss take(Object key) {
-            var miss = remove(key);
-            if (miss == null && dropped > 0) {
-                dropped--;
-                miss = firstDropped != null && key.equals(lastSeen) ? firstDropped.seen(true) : firstDropped;
-            }
-            return miss != null && miss.isKeptAt(System.nanoTime()) ? miss : null;
+        synchronized void clear() {
+            byKey.values().forEach(this::release);
+            byKey = new LinkedHashMap<>();
+            dropped.clear();
         }
-    }
-
-    public void missed(Object key, long stamp) {
-        withRoom().add(key, new Miss(stamp, stamp, System.nanoTime(), true));
     }
 
     /** Notes a miss after which a put can also be a change, even with {@code put-after-miss=load}. */
-    public void missedInDoubt(Object key, long stamp) {
-        withRoom().add(key, new Miss(stamp, stamp, System.nanoTime(), false));
+    void missedInDoubt(Object key, long stamp) {
+        withRoom().add(key, new Miss(stamp, stamp, clock.getAsLong(), false));
     }
 
-    /** Remembers all keys of one read. They may exceed the limit until the next miss. */
-    public void missedAll(Collection<?> keys, long stamp) {
+    public void missed(Collection<?> keys, long stamp) {
+        missedBeyondLimit(keys, stamp);
+        makeRoom();
+    }
+
+    /** Remembers each key of one read exactly, until the next miss of any thread. */
+    void missedBeyondLimit(Collection<?> keys, long stamp) {
         var misses = withRoom();
-        var miss = new Miss(stamp, stamp, System.nanoTime(), true);
+        var miss = new Miss(stamp, stamp, clock.getAsLong(), true);
         keys.forEach(key -> misses.add(key, miss));
     }
 
-    /** Notes a hit. {@link Miss#precedesLoad} needs all hits, and {@link Miss#lastStamp} those that {@link #mayBeOvertaken}. */
-    public void hit(Object key) {
-        seen(key, true);
-    }
-
     /** Notes a read that begins no load. */
-    public void seen(Object key, boolean isPresent) {
-        var misses = current();
-        if (misses == null) {
-            return;
-        }
-        if (!misses.byKey.isEmpty()) {
-            misses.byKey.computeIfPresent(key, (same, miss) -> miss.seen(isPresent));
-        }
-        if (misses.dropped > 0) {
-            misses.lastSeen = key;
+    void seen(Object key, boolean isPresent) {
+        var misses = mayBeOpen(key) ? current() : null;
+        if (misses != null) {
+            misses.see(key, isPresent);
         }
     }
 
-    /** Notes that a value is about to be stored, so it overtakes the remaining misses of its key. */
-    public void overtake(Object key) {
-        if (!hasOvertaken && mayBeOpen(key)) {
-            hasOvertaken = true;
-        }
+    /** Returns false if no thread has a miss of the key. */
+    boolean mayBeOpen(Object key) {
+        return hasDropped || open.get(bucket(key.hashCode())) != 0;
     }
 
-    /** Returns false if no thread has a miss of the key that a put has overtaken. It is cheaper than {@link #hit}. */
-    public boolean mayBeOvertaken(Object key) {
-        return hasOvertaken && mayBeOpen(key);
-    }
-
-    private boolean mayBeOpen(Object key) {
-        return hasDropped || open.get(bucket(key)) != 0;
-    }
-
-    private static int bucket(Object key) {
-        return key.hashCode() & (BUCKETS - 1);
+    private static int bucket(int hash) {
+        return hash & (BUCKETS - 1);
     }
 
     /** Returns the miss that this thread's put follows, and forgets it. */
     public @Nullable Miss take(Object key) {
         var misses = current();
-        return misses == null ? null : misses.take(key);
+        if (misses == null) {
+            return null;
+        }
+        var miss = misses.take(key);
+        if (misses.settle(key)) {
+            makeRoom();
+        }
+        return miss;
     }
 
     public @Nullable Miss find(Object key) {
         var misses = current();
-        return misses == null ? null : misses.byKey.get(key);
+        return misses == null ? null : misses.find(key);
     }
 
     /** Call this when the thread changes the key in another way than by a put. */
     public void forget(Object key) {
-        var misses = current();
-        if (misses != null) {
-            misses.remove(key);
-        }
+        take(key);
     }
 
     /** Call this when the thread clears the cache. */
     public void forget() {
         var misses = current();
         if (misses != null) {
-            misses.byKey.keySet().forEach(key -> open.decrementAndGet(bucket(key)));
-            misses.byKey.clear();
-            misses.dropped = 0;
+            misses.clear();
         }
     }
 
@@ -230,7 +230,20 @@ public final class DirectMisses {
             owners.put(Thread.currentThread(), misses);
             ofThread.set(new WeakReference<>(misses));
         }
-        misses.makeRoom();
+        makeRoom();
         return misses;
+    }
+
+    /** If the misses exceed their limit, gives each thread that has some an equal share. It also shrinks those of idle threads. */
+    private void makeRoom() {
+        if (bytesSinceCheck.get() < BYTES_MAX / 2 || bytesSinceCheck.getAndSet(0) < BYTES_MAX / 2) {
+            return;
+        }
+        var all = List.copyOf(owners.values()).stream()
+                .filter(misses -> misses.bytes() > 0)
+                .toList();
+        if (all.stream().mapToLong(OfThread::bytes).sum() > BYTES_MAX) {
+            all.forEach(misses -> misses.shrinkTo(BYTES_MAX / all.size()));
+        }
     }
 }

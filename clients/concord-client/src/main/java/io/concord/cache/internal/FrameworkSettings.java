@@ -1,6 +1,5 @@
 package io.concord.cache.internal;
 
-import io.concord.jcache.api.ConcordCache;
 import io.concord.settings.CacheOptions;
 import io.concord.settings.CacheSetting;
 import io.concord.settings.SettingLayer;
@@ -9,8 +8,6 @@ import io.concord.settings.SettingType;
 import java.time.Duration;
 import java.util.Map;
 import java.util.stream.Collectors;
-import javax.cache.Cache;
-import javax.cache.configuration.Configuration;
 
 /** Passes settings by name from a framework to the client, so that a new setting needs no change of an adapter. Caches unwrap to it. */
 public interface FrameworkSettings {
@@ -25,24 +22,6 @@ public interface FrameworkSettings {
 
     /** See {@link CacheOptions#FROM_OLD_CACHE}. */
     String FROM_OLD_CACHE = CacheOptions.FROM_OLD_CACHE;
-
-    /** The client's managers implement it. */
-    interface OfManager {
-        /** Throws if a cache with these settings could not open. */
-        void checkDefaults(Map<String, String> settings);
-
-        /** Creates a cache that knows the settings from its beginning, as its near cache needs. */
-        Cache<Object, Object> createCache(
-                String name, Configuration<Object, Object> configuration, Map<String, String> settings);
-
-        /**
-         * Opens a local cache with the settings of the application's builder. They override all defaults, and yield to the properties that
-         * name the cache. A cache that is open already loses its local values.
-         *
-         * @throws IllegalStateException if a builder has opened this cache before, or a property shares its values
-         */
-        ConcordCache<Object, Object> openLocal(String name, Map<String, String> settings);
-    }
 
     void accept(Map<String, String> settings);
 

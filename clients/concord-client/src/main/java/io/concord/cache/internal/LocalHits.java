@@ -9,13 +9,4 @@ public interface LocalHits {
      * usual way, with the context of its call.
      */
     @Nullable Object find(Object key);
-
-    /** The engine's own {@link io.concord.jcache.api.CachedResults} implement this. */
-    interface Source {
-        /** Returns null for a cache with shared values. */
-        @Nullable LocalHits localHits();
-
-        /** Returns whether the cache has local values and {@code put-after-miss=load}. */
-        boolean putAfterMissIsLoad();
-    }
 }

@@ -1,16 +1,22 @@
 package io.concord.cache.local;
 
 import io.concord.cache.internal.LocalEntries;
-import io.concord.cache.internal.Refresh;
 import io.concord.cache.local.values.LocalEntry;
 import io.concord.cache.local.values.LocalMap;
 import io.concord.cache.setup.ExpiryRules;
+import io.concord.cache.store.RefreshClaim;
+import io.concord.cache.store.Stages;
 import io.concord.jcache.api.DerivedValue;
 import io.concord.jcache.api.DropReason;
 import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Gives the values of one local cache their times of expiry and refresh. Thread-safe. */
@@ -22,6 +28,10 @@ final class Lifetimes {
     private final LongSupplier clock;
     private final ExpiryRules rules;
     private final long refreshNanos;
+
+    /** The remaining times of the values that puts are replacing. A put drops such a value before it stores the next one. */
+    private final Map<Object, OptionalLong> replaced = new ConcurrentHashMap<>();
+
     private volatile LocalEntries.@Nullable Expiry ofApplication;
 
     Lifetimes(LocalMap values, LongSupplier clock, ExpiryRules expiry, Duration refreshAfter) {
@@ -51,10 +61,22 @@ final class Lifetimes {
         }
         long now = entry.storedNanos();
         var value = DerivedValue.plain(entry.value());
-        return entry.withVariableExpiry(expiry.afterWrite(entry.key(), value, now, leftNanos(entry.key(), now)));
+        var left = Objects.requireNonNullElseGet(replaced.remove(entry.key()), () -> leftNanos(entry.key(), now));
+        return entry.withVariableExpiry(expiry.afterWrite(entry.key(), value, now, left));
     }
 
-    OptionalLong leftNanos(Object key, long nowNanos) {
+    /** Starts a put, and lets its value count as an update of the present one. */
+    CompletionStage<?> replace(Object key, Supplier<CompletionStage<?>> put) {
+        var left = ofApplication == null ? OptionalLong.empty() : leftNanos(key, clock.getAsLong());
+        if (left.isEmpty()) {
+            return put.get();
+        }
+        replaced.put(key, left);
+        return Stages.of(() -> put.get().thenApply(done -> true))
+                .whenComplete((done, failure) -> replaced.remove(key, left));
+    }
+
+    private OptionalLong leftNanos(Object key, long nowNanos) {
         var entry = values.peek(key, nowNanos);
         return entry == null ? OptionalLong.empty() : OptionalLong.of(entry.leftNanos(nowNanos));
     }
@@ -77,7 +99,7 @@ final class Lifetimes {
     }
 
     /** Takes the stamp before the claim, which proves that the value is still there. */
-    @Nullable Refresh claimRefresh(Object storedKey, LongSupplier stamps) {
+    @Nullable RefreshClaim claimRefresh(Object storedKey, LongSupplier stamps) {
         long now = clock.getAsLong();
         var entry = values.peek(storedKey, now);
         if (entry == null || !entry.isDueForRefresh(refreshNanos, now)) {
@@ -89,7 +111,7 @@ final class Lifetimes {
                 : null;
     }
 
-    private final class Claimed implements Refresh {
+    private final class Claimed implements RefreshClaim {
         private final LocalEntry entry;
         private final long stamp;
 

@@ -2,13 +2,13 @@ package io.concord.cache.local;
 
 import static io.concord.core.operation.Invalidated.Slot.NO_DIGEST;
 
-import io.concord.cache.internal.Refresh;
 import io.concord.cache.local.sending.NoticeSource;
 import io.concord.cache.local.sending.OwnChange;
 import io.concord.cache.local.values.CacheCursor;
 import io.concord.cache.local.values.KeyVersions;
 import io.concord.cache.local.values.LeasedValues;
 import io.concord.cache.local.values.LocalEntry;
+import io.concord.cache.local.values.LocalMap;
 import io.concord.cache.objects.HeapSize;
 import io.concord.cache.operation.ClusterBackend;
 import io.concord.cache.setup.CacheSetup;
@@ -18,7 +18,9 @@ import io.concord.cache.store.Backend;
 import io.concord.cache.store.Backend.Put;
 import io.concord.cache.store.Caller;
 import io.concord.cache.store.OwnWrites;
+import io.concord.cache.store.RefreshClaim;
 import io.concord.cache.store.Relay;
+import io.concord.cache.store.Retention;
 import io.concord.cache.store.Scope;
 import io.concord.core.model.Key;
 import io.concord.core.model.Tag;
@@ -59,9 +61,14 @@ public final class LocalBackend implements Backend, NoticeSource {
     final ClusterBackend cluster;
     final Subscription subscription;
     final LeasedValues cache;
+
+    /** The values of this view. They differ from those of the cache after the application has built the cache again. */
+    final LocalMap map;
+
     final AtomicLong changes = new AtomicLong();
     final KeyVersions versions;
-    final DirectPuts directPuts;
+    final MutualEvictions mutualEvictions;
+    final Replacements replacements = new Replacements();
     final Lifetimes lifetimes;
     private final StoreConnection connection;
     private final CacheStatistics statistics;
@@ -85,11 +92,12 @@ public final class LocalBackend implements Backend, NoticeSource {
         this.cluster = cluster;
         this.subscription = subscription;
         this.cache = subscription.cache();
+        this.map = cache.values;
         this.versions = cache.versions(cluster.prefix());
         this.connection = subscription.connection();
         this.statistics = cluster.entries().statistics();
         this.keys = cluster.entries().store().keys().ofLocalValues();
-        this.lifetimes = new Lifetimes(cache.values, connection::nanoTime, times.expiry(), times.refreshAfter());
+        this.lifetimes = new Lifetimes(map, connection::nanoTime, times.expiry(), times.refreshAfter());
         this.weightMax = setup.localWeightMax();
         var entriesMax = setup.find(CacheSetting.MAX_ENTRIES);
         this.unexpectedLimit =
@@ -98,19 +106,26 @@ public final class LocalBackend implements Backend, NoticeSource {
                         : 0;
         this.servesStale = servesStale;
         this.staleNanosMax = Lifetimes.nanos(setup.get(CacheSetting.STALE_MAX_AGE));
-        this.directPuts = new DirectPuts(times.expiry(), cache.changed, this::warnOfMutualEvictions);
+        this.mutualEvictions = new MutualEvictions(times.expiry(), cache.changed, this::warnOfMutualEvictions);
         cache.signs.reportTo(stateWatch::warn);
     }
 
-    private void warnOfMutualEvictions(String reason) {
+    private void warnOfMutualEvictions(boolean isByRefresh, String reason) {
         if (cache.hasWarned(StateWatch.FACT)) {
             return;
         }
-        cluster.activity().problem("the instances evict each other with get and put; see the application's log");
-        cache.warnOnce(
-                "loads a key again and again with get and put, and each put evicts it in the other instances",
-                reason + ". Load with @Cacheable or get(key, loader), or set put-after-miss=load for this cache. "
-                        + stateWatch.remedy());
+        var calls = isByRefresh ? "refresh" : "get and put";
+        cluster.activity().problem("the instances evict each other with " + calls + "; see the application's log");
+        if (isByRefresh) {
+            cache.warnOnce(
+                    "refreshes a key again and again, and each refresh evicts it in the other instances",
+                    reason + ". Call refresh only after a change, and use refreshAfterWrite to reload on a schedule");
+        } else {
+            cache.warnOnce(
+                    "loads a key again and again with get and put, and each put evicts it in the other instances",
+                    reason + ". Load with @Cacheable or get(key, loader), or set put-after-miss=load for this cache. "
+                            + stateWatch.remedy());
+        }
     }
 
     /** Returns false while the cluster is too old, so that the values are shared. */
@@ -193,14 +208,14 @@ public final class LocalBackend implements Backend, NoticeSource {
 
     /** Returns the value in memory, valid or not. */
     public @Nullable Object find(Object storedKey) {
-        var entry = cache.find(storedKey, connection.nanoTime());
+        var entry = map.get(storedKey, connection.nanoTime());
         return entry == null ? null : entry.value();
     }
 
     /** Like {@link #find}, for a read by the application. */
     @Nullable Object read(Object storedKey) {
         long now = connection.nanoTime();
-        var entry = cache.find(storedKey, now);
+        var entry = map.get(storedKey, now);
         if (entry == null) {
             return null;
         }
@@ -212,22 +227,22 @@ public final class LocalBackend implements Backend, NoticeSource {
         return lifetimes.refreshNanos() != Long.MAX_VALUE;
     }
 
-    /** See {@link Refresh.Source#claimRefresh}. */
-    public @Nullable Refresh claimRefresh(Object key) {
+    /** Returns null unless the value is due, and no other caller refreshes it. */
+    public @Nullable RefreshClaim claimRefresh(Object key) {
         return lifetimes.claimRefresh(cluster.stored(key), this::stamp);
     }
 
     /** Returns the value for an outage. Drops one that is too old, so that the next load takes its place. */
     @Nullable Object findStale(Object storedKey) {
         long now = connection.nanoTime();
-        var entry = cache.find(storedKey, now);
+        var entry = map.get(storedKey, now);
         if (entry == null) {
             return null;
         }
         if (now - entry.storedNanos() < staleNanosMax || wasConfirmedAfter(now - staleNanosMax)) {
             return entry.value();
         }
-        cache.drop(storedKey, entry.value(), DropReason.EXPIRED);
+        map.remove(storedKey, entry.value(), DropReason.EXPIRED);
         return null;
     }
 
@@ -263,7 +278,7 @@ public final class LocalBackend implements Backend, NoticeSource {
     }
 
     private boolean matches(LocalEntry entry, long digest) {
-        return directPuts.matches(
+        return mutualEvictions.matches(
                 name(entry, entry.key()), new WeighedValue(entry.value(), entry.tags(), 0, digest), digest);
     }
 
@@ -306,11 +321,11 @@ public final class LocalBackend implements Backend, NoticeSource {
     }
 
     private boolean store(LocalEntry entry, boolean replacing, long now) {
-        boolean kept = cache.keep(entry, replacing, now);
+        boolean kept = cache.keep(map, entry, replacing, now);
         if (kept) {
             statistics.localPut();
         }
-        if (unexpectedLimit != 0 && cache.localEntries() >= unexpectedLimit) {
+        if (unexpectedLimit != 0 && map.size() >= unexpectedLimit) {
             cache.warnOnce(
                     "is full before it has reached its max-size",
                     "max-entries has its default of " + unexpectedLimit + "; set a higher one");
@@ -344,10 +359,10 @@ public final class LocalBackend implements Backend, NoticeSource {
     public void forget(Scope scope) {
         changes.incrementAndGet();
         if (scope instanceof Scope.One one) {
-            cache.drop(one.name().fingerprint());
+            cache.drop(map, one.name().fingerprint());
             forgetEqual(one.local());
         } else if (scope instanceof Scope.Tagged tagged) {
-            cache.drop(new Tag(tagged.tag()).fingerprint());
+            cache.drop(map, new Tag(tagged.tag()).fingerprint());
         } else {
             cache.dropAll();
         }
@@ -377,22 +392,23 @@ public final class LocalBackend implements Backend, NoticeSource {
         }
     }
 
+    /** The shared preset never applies to local values. */
     @Override
-    public boolean keepsEntries() {
-        return cluster.keepsEntries();
+    public Retention retention() {
+        return cluster.retention() == Retention.NONE ? Retention.NONE : Retention.ENTRIES;
     }
 
     @Override
     public boolean mayLoseEntries() {
-        return !keepsEntries();
+        return retention() == Retention.NONE;
     }
 
     private void forgetEqual(LocalKeys.@Nullable Named key) {
         if (key == null || key.isExact()) {
-            cache.drop(LeasedValues.ANY_KEY);
+            cache.drop(map, LeasedValues.ANY_KEY);
         } else {
-            cache.drop(key.isIdentified() ? key.hash() : LeasedValues.ANY_KEY);
-            cache.drop(versions.fingerprint());
+            cache.drop(map, key.isIdentified() ? key.hash() : LeasedValues.ANY_KEY);
+            cache.drop(map, versions.fingerprint());
         }
     }
 
@@ -465,9 +481,9 @@ public final class LocalBackend implements Backend, NoticeSource {
     /** Evicts for the application, and counts that. Completes with whether there was a shared entry. */
     CompletionStage<Boolean> remove(Scope scope, Supplier<CompletionStage<Boolean>> throughLog) {
         if (scope instanceof Scope.One one) {
-            directPuts.evicted(one.name().fingerprint());
+            mutualEvictions.evicted(one.name().fingerprint());
         } else {
-            directPuts.cleared();
+            mutualEvictions.cleared();
         }
         LongFunction<Boolean> counted = stamp -> {
             cluster.activity().add(scope instanceof Scope.One ? Count.REMOVED : Count.CLEARS, 1);

@@ -18,14 +18,15 @@ import io.concord.core.protocol.batch.BatchOperation;
 import io.concord.jcache.api.OnUnavailable;
 import io.concord.transport.StoreConnection;
 import io.concord.transport.runtime.Timer;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -45,7 +46,10 @@ public final class LocalConnection implements Stamps.LocalValues, AutoCloseable 
     private final Timer timer;
     private final Outbox outbox;
     private final Stamps stamps;
-    private final Map<LeasedValues, List<OwnWrites>> writers = new ConcurrentHashMap<>();
+
+    /** The sets are weak, because an application can build a cache again and again. A pending write keeps its writer. */
+    private final Map<LeasedValues, Set<OwnWrites>> writers = new ConcurrentHashMap<>();
+
     private final AtomicLong term = new AtomicLong();
     private final AtomicLong recovery = new AtomicLong();
     private final AtomicLong upgradeCheckNanos;
@@ -121,7 +125,9 @@ public final class LocalConnection implements Stamps.LocalValues, AutoCloseable 
 
     /** Lets a recovery wait for the changes of a cache. */
     void deliverFrom(OwnWrites writer, LeasedValues cache) {
-        writers.computeIfAbsent(cache, first -> new CopyOnWriteArrayList<>()).add(writer);
+        writers.computeIfAbsent(
+                        cache, first -> Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>())))
+                .add(writer);
 
         if (writer.policy()
                 .mode()
@@ -132,7 +138,7 @@ public final class LocalConnection implements Stamps.LocalValues, AutoCloseable 
     }
 
     void close(LeasedValues cache) {
-        closedWriters.addAll(writers.getOrDefault(cache, List.of()));
+        closedWriters.addAll(List.copyOf(writers.getOrDefault(cache, Set.of())));
         writers.remove(cache);
         closedWriters.removeIf(OwnWrites::isSettled);
         subscriber.close(cache);
@@ -206,7 +212,9 @@ public final class LocalConnection implements Stamps.LocalValues, AutoCloseable 
             return;
         }
         var asking = subscriber.state();
-        var all = writers.values().stream().flatMap(List::stream).toList();
+        var all = writers.values().stream()
+                .flatMap(ofCache -> List.copyOf(ofCache).stream())
+                .toList();
         boolean isOffline =
                 !canDeliver() || all.stream().anyMatch(writer -> writer.policy().isOffline());
         var delivered = isOffline

@@ -41,7 +41,7 @@ public record LocalSearch(LocalBackend entries, CacheActivity activity) {
     private LocalMatches typedAs(String typed) {
         var rows = new ArrayList<LocalMatches.Row>();
         long since = entries.clock();
-        var each = entries.cache.live(since).iterator();
+        var each = entries.map.live(since).iterator();
         while (each.hasNext() && entries.clock() - since < PATIENCE_NANOS) {
             var entry = each.next();
             var name = name(entry);
@@ -57,7 +57,7 @@ public record LocalSearch(LocalBackend entries, CacheActivity activity) {
 
     private LocalMatches search(EntryQuery query) {
         // An idle cache has not applied the latest evictions yet.
-        boolean isComplete = entries.cache.localEntries() == 0
+        boolean isComplete = entries.map.size() == 0
                 || entries.whenValid()
                         .exceptionally(failure -> false)
                         .toCompletableFuture()
@@ -67,7 +67,7 @@ public record LocalSearch(LocalBackend entries, CacheActivity activity) {
         var hasTag = tagged(query.tag());
         var hasSearchAsTag = tagged(query.search());
         long since = entries.clock();
-        for (var each = entries.cache.live(since).iterator(); isComplete && each.hasNext() && !matches.isFull(); ) {
+        for (var each = entries.map.live(since).iterator(); isComplete && each.hasNext() && !matches.isFull(); ) {
             var entry = each.next();
             var name = name(entry);
             if (!(entry.value() instanceof DerivedValue derived && derived.isOutdated())

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * One local value, as one call uses it. A call that finds the cluster too old continues with the shared entry.
  *
- * @param mayBeLoad whether its puts are {@link DirectPuts}
+ * @param mayBeLoad whether the application makes its puts itself, so that {@link MutualEvictions} watches them
  * @param replacement see {@link LocalValues#LocalValues}
  */
 public record LocalSlot(
@@ -105,7 +105,7 @@ public record LocalSlot(
 
     @Override
     public boolean isInMemory() {
-        return entries.cache.values.mayContain(named.key()) && isReadable() && entries.find(named.key()) != null;
+        return entries.map.mayContain(named.key()) && isReadable() && entries.find(named.key()) != null;
     }
 
     @Override
@@ -187,7 +187,7 @@ public record LocalSlot(
     /** Call it before a put that {@link #mayBeLoad}. */
     void watchPut(Object value) {
         if (state.isSettled(scope()) && entries.find(named.key()) == null) {
-            entries.directPuts.missing(named, value, entries.subscription.isRelayed(), entries.clock());
+            entries.mutualEvictions.missing(named, value, entries.subscription.isRelayed(), entries.clock());
         }
     }
 
@@ -300,7 +300,18 @@ public record LocalSlot(
         entries.stateWatch.sent(named.name(), value);
         var check = new OwnChange.Check(entries.fingerprints(named, value.tags()), since, false, value.digest());
         return entries.evict(
-                scope(), check, onApplied, stamp -> stamp, () -> evictThroughLog(value.tags(), since, own));
+                scope(),
+                check,
+                onApplied,
+                stamp -> watched(value, stamp),
+                () -> evictThroughLog(value.tags(), since, own));
+    }
+
+    private long watched(WeighedValue value, long stampOfPut) {
+        if (mayBeLoad && stampOfPut == Held.CHANGED) {
+            entries.mutualEvictions.overtaken(named, value.digest(), entries.stamp(), entries.clock());
+        }
+        return stampOfPut;
     }
 
     private CompletionStage<Long> evictThroughLog(Tags tags, long since, VersionStamps own) {
@@ -336,18 +347,18 @@ public record LocalSlot(
     private boolean keep(WeighedValue value, long stamp) {
         boolean kept = entries.keep(named, value, stamp, true);
         if (kept && mayBeLoad) {
-            entries.directPuts.stored(named, value.digest(), entries.clock());
+            entries.mutualEvictions.stored(named, value.digest(), entries.clock());
         }
         return kept;
     }
 
-    /** Stores the value unless this instance has one. Only after {@link LocalBackend#whenValid}. */
-    FillResult create(Object value, Set<String> tags) {
+    /** Stores the value unless this instance has one, or the key has changed after the stamp. Only after {@link LocalBackend#whenValid}. */
+    FillResult create(Object value, Set<String> tags, long stamp) {
         entries.cache.warnOnce(
                 "has local values, so putIfAbsent is atomic only within each instance",
                 "two instances can both succeed. " + entries.stateWatch.remedy());
-        boolean stored =
-                entries.find(named.key()) == null && entries.keep(named, weighed(value, tags), entries.stamp(), false);
+        boolean stored = entries.find(named.key()) == null
+                && entries.keep(named, weighed(value, tags), Math.min(stamp, entries.stamp()), false);
         return new FillResult(stored, stored ? null : entries.find(named.key()));
     }
 

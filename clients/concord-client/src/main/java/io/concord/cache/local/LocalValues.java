@@ -2,6 +2,7 @@ package io.concord.cache.local;
 
 import io.concord.cache.local.values.LeasedValues;
 import io.concord.cache.local.values.LocalEntry;
+import io.concord.cache.local.values.LocalMap;
 import io.concord.cache.statistics.CacheStatistics;
 import io.concord.cache.store.Backend.EntrySlot;
 import io.concord.cache.store.Backend.FillResult;
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 public final class LocalValues implements ValueStore {
     private final LocalBackend entries;
     private final LeasedValues cache;
+    private final LocalMap map;
     private final StoreConnection connection;
     private final CacheStatistics statistics;
     private final OwnWrites writes;
@@ -38,6 +40,7 @@ public final class LocalValues implements ValueStore {
     public LocalValues(LocalBackend entries, OwnWrites writes, Supplier<Optional<ValueStore>> replacement) {
         this.entries = entries;
         this.cache = entries.cache;
+        this.map = entries.map;
         this.connection = entries.subscription.connection();
         this.statistics = entries.cluster.entries().statistics();
         this.writes = writes;
@@ -77,7 +80,10 @@ public final class LocalValues implements ValueStore {
         }
         boolean applied = writes.isApplied();
         var stored = hasPrefix ? entries.cluster.stored(key) : key;
-        var entry = cache.find(stored, now);
+        var entry = map.get(stored, now);
+        if (entry == null && entries.replacements.haveBegun()) {
+            entry = findAfterPut(key, stored);
+        }
         if (entry == null) {
             return applied ? ifAbsent : null;
         }
@@ -90,11 +96,19 @@ public final class LocalValues implements ValueStore {
         return entry.value();
     }
 
+    private @Nullable LocalEntry findAfterPut(Object key, Object storedKey) {
+        return entries.replacements.during(key, () -> {
+            // The wait can outlast the lease.
+            long now = connection.nanoTime();
+            return cache.isLeased(now) ? map.get(storedKey, now) : null;
+        });
+    }
+
     /** A change can end between the lookup and the test, so the entry must still be there afterwards. */
     private boolean isUntouched(LocalEntry entry, Object storedKey, long now) {
         return entry.firstFingerprint() != LeasedValues.ANY_KEY
                 && writes.isApplied(new Scope.One(entries.name(entry, storedKey)))
-                && cache.find(storedKey, now) == entry;
+                && map.get(storedKey, now) == entry;
     }
 
     @Override
@@ -139,13 +153,13 @@ public final class LocalValues implements ValueStore {
     }
 
     @Override
-    public CompletionStage<FillResult> create(EntrySlot slot, Object value, Set<String> tags) {
+    public CompletionStage<FillResult> create(EntrySlot slot, Object value, Set<String> tags, long stamp) {
         return entries.whenValid()
                 .thenCompose(valid -> replacement
                         .get()
-                        .map(other -> other.create(slot, value, tags))
+                        .map(other -> other.create(slot, value, tags, stamp))
                         .orElseGet(() -> CompletableFuture.completedFuture(
-                                valid ? ((LocalSlot) slot).create(value, tags) : FillResult.NOTHING)));
+                                valid ? ((LocalSlot) slot).create(value, tags, stamp) : FillResult.NOTHING)));
     }
 
     @Override
@@ -170,7 +184,7 @@ public final class LocalValues implements ValueStore {
 
     @Override
     public CompletionStage<Boolean> clear(Supplier<CompletionStage<Boolean>> eviction) {
-        boolean had = cache.localEntries() != 0;
+        boolean had = map.size() != 0;
         return eviction.get().thenApply(found -> had || found);
     }
 

@@ -2,6 +2,7 @@ package io.concord.cache.local;
 
 import io.concord.cache.operation.StoredFollowedKeys;
 import io.concord.cache.store.OwnWrites;
+import io.concord.jcache.api.DropReason;
 import io.concord.jcache.api.LocalState;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -53,7 +54,7 @@ public record LocalView(LocalBackend entries, OwnWrites state) implements LocalS
 
     @Override
     public boolean drop(Object key, Object value) {
-        return entries.cache.drop(entries.cluster.stored(key), value);
+        return entries.map.remove(entries.cluster.stored(key), value, DropReason.EVICTED);
     }
 
     @Override

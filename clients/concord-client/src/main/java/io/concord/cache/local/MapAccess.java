@@ -6,14 +6,17 @@ import io.concord.core.model.Expiry;
 import io.concord.core.model.Tags;
 import io.concord.core.operation.Invalidated.Slot;
 import io.concord.jcache.api.DerivedValue;
+import io.concord.jcache.api.UnsupportedKeyException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
+import java.util.concurrent.CompletionStage;
+import java.util.function.IntPredicate;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** The objects that a local cache without a key prefix has in memory. The caller must check that they are valid. No method counts as a use. */
+/** The objects that a local cache has in memory. The caller must check that they are valid. No method counts as a use. */
 public record MapAccess(LocalBackend entries) implements LocalEntries {
     @Override
     public void expireBy(Expiry expiry) {
@@ -22,24 +25,41 @@ public record MapAccess(LocalBackend entries) implements LocalEntries {
 
     @Override
     public void listen(Listener listener) {
-        entries.cache.values.listen(listener);
+        entries.map.listen(listener);
     }
 
     @Override
     public @Nullable Object peek(Object key) {
-        var entry = entries.cache.values.peek(key, entries.clock());
+        var value = peekAtOnce(key);
+        return value != null || !entries.replacements.haveBegun()
+                ? value
+                : entries.replacements.during(key, () -> peekAtOnce(key));
+    }
+
+    private @Nullable Object peekAtOnce(Object key) {
+        var entry = entries.map.peek(entries.cluster.stored(key), entries.clock());
         return entry == null ? null : DerivedValue.plain(entry.value());
     }
 
     @Override
-    public OptionalLong leftNanos(Object key) {
-        return entries.lifetimes.leftNanos(key, entries.clock());
+    public CompletionStage<?> replace(Object key, Supplier<CompletionStage<?>> put) {
+        return entries.replacements.during(key, () -> entries.lifetimes.replace(key, put));
+    }
+
+    @Override
+    public void noteRefresh(Object key) {
+        entries.mutualEvictions.refreshing(entries.named(key));
+    }
+
+    @Override
+    public long nanoTime() {
+        return entries.clock();
     }
 
     @Override
     public Map<Object, Object> snapshot() {
         var all = new HashMap<Object, Object>();
-        entries.cache
+        entries.map
                 .live(entries.clock())
                 .filter(entry -> !(entry.value() instanceof DerivedValue derived && derived.isOutdated()))
                 .forEach(entry -> all.put(entry.key(), DerivedValue.plain(entry.value())));
@@ -48,22 +68,22 @@ public record MapAccess(LocalBackend entries) implements LocalEntries {
 
     @Override
     public long size() {
-        return entries.cache.localEntries();
+        return entries.map.size();
     }
 
     @Override
     public void cleanUp() {
-        entries.cache.values.removeExpired(entries.clock(), Integer.MAX_VALUE);
+        entries.map.removeExpired(entries.clock(), Integer.MAX_VALUE);
     }
 
     public List<Object> keys() {
-        return entries.cache.live(entries.clock()).map(LocalEntry::key).toList();
+        return entries.map.live(entries.clock()).map(LocalEntry::key).toList();
     }
 
     /** Returns an action that gives the key's next value the expiry of its present value. It does nothing if there is none. */
     public Runnable keepExpiry(Object key, Object next) {
         long now = entries.clock();
-        var present = entries.cache.values.peek(key, now);
+        var present = entries.map.peek(key, now);
         if (present == null) {
             return () -> {};
         }
@@ -74,9 +94,9 @@ public record MapAccess(LocalBackend entries) implements LocalEntries {
     /** Sets the remaining time to live of this object; {@link Long#MAX_VALUE} for no expiry. */
     public void expireIn(Object key, Object value, long nanos) {
         long now = entries.clock();
-        var entry = entries.cache.values.peek(key, now);
+        var entry = entries.map.peek(key, now);
         if (entry != null && entry.value() == value) {
-            entries.cache.values.expireIn(entry, nanos, now);
+            entries.map.expireIn(entry, nanos, now);
         }
     }
 
@@ -96,11 +116,36 @@ public record MapAccess(LocalBackend entries) implements LocalEntries {
     @Override
     public boolean isRemovedSince(Object key, long stamp) {
         return entries.cache.refuses(new int[0], stamp, Slot.NO_DIGEST)
-                || IntStream.of(entries.fingerprints(entries.named(key), Tags.NONE))
-                        .anyMatch(fingerprint -> entries.cache.changed.isRemovedSince(fingerprint, stamp));
+                || anyFingerprint(key, fingerprint -> entries.cache.changed.isRemovedSince(fingerprint, stamp));
     }
 
+    @Override
+    public boolean isChangedSince(Object key, long stamp) {
+        return entries.stamp() != stamp
+                && anyFingerprint(key, fingerprint -> entries.isInvalidatedSince(fingerprint, stamp));
+    }
+
+    private boolean anyFingerprint(Object key, IntPredicate test) {
+        try {
+            return IntStream.of(entries.fingerprints(entries.named(key), Tags.NONE))
+                    .anyMatch(test);
+        } catch (UnsupportedKeyException reportedByPut) {
+            return true;
+        }
+    }
+
+    @Override
     public void warnOnce(String fact, String reason) {
         entries.cache.warnOnce(fact, reason);
+    }
+
+    @Override
+    public void warnOfCounter() {
+        entries.stateWatch.warnOfCounter();
+    }
+
+    @Override
+    public String remedyForState() {
+        return entries.stateWatch.remedy();
     }
 }

@@ -20,6 +20,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -70,8 +73,19 @@ public record StateWatch(LocalBackend entries) {
                 });
     }
 
+    void warnOfCounter() {
+        warn("each instance has its own counter, and a put erases those of the other instances");
+    }
+
+    private void checkForCounter(WeighedValue stored) {
+        var value = stored.value();
+        if (value instanceof AtomicInteger || value instanceof AtomicLong || value instanceof LongAdder) {
+            warnOfCounter();
+        }
+    }
+
     /** Logs only the first reason of each cache. */
-    public void warn(String reason) {
+    private void warn(String reason) {
         entries.cluster.activity().problem("local values are used as shared state; see the application's log");
         entries.cache.warnOnce(FACT, reason + ". " + remedy());
     }
@@ -87,7 +101,7 @@ public record StateWatch(LocalBackend entries) {
         return entries.keys().name(entries.cluster.stored(key)).name();
     }
 
-    /** See {@link io.concord.cache.internal.MethodResults#returned}. */
+    /** See {@link io.concord.cache.internal.EngineCache#returned}. */
     void returned(Object key, @Nullable Object result, long stamp, ResultPolicy policy) {
         if (signs().hasSource()) {
             return;
@@ -117,6 +131,7 @@ public record StateWatch(LocalBackend entries) {
     }
 
     void loaded(LocalKeys.Named key, WeighedValue value, long stamp) {
+        checkForCounter(value);
         if (!signs().hasSource() && !isEmpty(DerivedValue.plain(value.value()))) {
             signs().foundSource();
         }
@@ -141,6 +156,7 @@ public record StateWatch(LocalBackend entries) {
 
     /** Notes a put that is sent now, with its digest. */
     void sent(Key name, WeighedValue value) {
+        checkForCounter(value);
         if (signs().isWatching()) {
             offered(name, value);
             signs().put(name.fingerprint(), value.digest());

@@ -67,6 +67,11 @@ public final class Subscription implements AutoCloseable {
         return cache;
     }
 
+    /** Gives the next views values of their own, with other limits. */
+    public void addMap(long entriesMax, long weightMax) {
+        all.subscriber.step(now -> cache.addMap(entriesMax, weightMax));
+    }
+
     /** Returns whether the values are shared for now, because of the cluster's format level. */
     public boolean isTooOld() {
         return tooOld;

@@ -12,6 +12,9 @@ import org.jspecify.annotations.Nullable;
 public final class EvictionOrder<T extends EvictionOrder.Item> {
     private static final int ROUNDS_MAX = 3;
 
+    /** A search holds the lock of its cache. In a large cache of popular entries, it would otherwise pass each entry several times. */
+    private static final int SPARED_MAX = 4_096;
+
     // These are shares of all entries. They and the steps were tuned on the traces of Caffeine's simulator.
     private static final double FRESH_SHARE = 0.005;
     private static final double WINDOW_SHARE_FIRST = 0.1;
@@ -170,7 +173,7 @@ public final class EvictionOrder<T extends EvictionOrder.Item> {
             startHistory();
         }
         // Concurrent hits could otherwise keep the search going.
-        for (long spared = (long) ROUNDS_MAX * size(); ; spared--) {
+        for (long spared = Math.min(SPARED_MAX, (long) ROUNDS_MAX * size()); ; spared--) {
             var queue = queueToShorten();
             if (queue.oldest().rounds == 0 || spared == 0) {
                 lastVictim = queue.oldest();
@@ -222,7 +225,7 @@ public final class EvictionOrder<T extends EvictionOrder.Item> {
 
     /** Turns the main queue until its oldest entry is unread. That proves one lap without a hit, so an earlier time ends the search. */
     private boolean findUnreadSince(int time) {
-        while (mainClock.lapsSince(time) < 1) {
+        for (int spared = 0; spared < SPARED_MAX && mainClock.lapsSince(time) < 1; spared++) {
             if (main.size == 0 || main.oldest().rounds == 0) {
                 return true;
             }

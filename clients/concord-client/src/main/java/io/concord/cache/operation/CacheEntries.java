@@ -6,6 +6,7 @@ import io.concord.cache.setup.CacheSetup;
 import io.concord.cache.setup.ExpiryRules;
 import io.concord.cache.statistics.CacheStatistics;
 import io.concord.cache.store.Caller;
+import io.concord.cache.store.Retention;
 import io.concord.core.model.Key;
 import io.concord.core.model.KeyRange;
 import io.concord.core.model.Precondition;
@@ -35,6 +36,16 @@ public record CacheEntries<K, V>(
         LongFunction<CompletionStage<Void>> delivered,
         Duration timeout,
         DirectMisses misses) {
+    public CacheEntries(
+            Arguments<K, V> arguments,
+            EntryStore<K, V> store,
+            Supplier<CacheSetup> setup,
+            CacheStatistics statistics,
+            LongFunction<CompletionStage<Void>> delivered,
+            Duration timeout) {
+        this(arguments, store, setup, statistics, delivered, timeout, new DirectMisses(store.connection()::nanoTime));
+    }
+
     public ExpiryRules expiry() {
         return setup.get().expiry();
     }
@@ -46,13 +57,7 @@ public record CacheEntries<K, V>(
     /** Returns a copy that counts only for operators, for an adapter that keeps JCache's statistics itself. */
     public CacheEntries<K, V> withOwnStatistics() {
         return new CacheEntries<>(
-                arguments,
-                store,
-                setup,
-                new CacheStatistics(statistics.activity()),
-                delivered,
-                timeout,
-                new DirectMisses());
+                arguments, store, setup, new CacheStatistics(statistics.activity()), delivered, timeout);
     }
 
     public EntryStore.Access<K, V> on(Caller where) {
@@ -61,7 +66,9 @@ public record CacheEntries<K, V>(
 
     /** Adds the mark of a put if the cache has {@code preset=shared}, see {@link LoadedEntries}. */
     public Tags tagsOfPut(Tags tags) {
-        return setup.get().keepsPuts() ? Tags.of(LoadedEntries.marked(Set.copyOf(tags.texts()))) : tags;
+        return setup.get().retention() == Retention.PUTS
+                ? Tags.of(LoadedEntries.marked(Set.copyOf(tags.texts())))
+                : tags;
     }
 
     /** Checks and encodes a value. The result of a cached method has a {@code resultType}, and must come back equal. */

@@ -188,17 +188,12 @@ public final class ClusterBackend implements Backend {
     }
 
     @Override
-    public boolean keepsEntries() {
-        return retention != Retention.NONE;
-    }
-
-    @Override
-    public boolean keepsPuts() {
-        return retention == Retention.PUTS;
+    public Retention retention() {
+        return retention;
     }
 
     public Set<String> tagsOfPut(Set<String> tags) {
-        return keepsPuts() ? LoadedEntries.marked(tags) : tags;
+        return retention == Retention.PUTS ? LoadedEntries.marked(tags) : tags;
     }
 
     @Override
@@ -263,7 +258,7 @@ public final class ClusterBackend implements Backend {
 
     @Override
     public CompletionStage<?> discard(Scope scope) {
-        if (!keepsPuts() || scope instanceof Scope.Tagged) {
+        if (retention != Retention.PUTS || scope instanceof Scope.Tagged) {
             return discardWithPuts(scope);
         }
         requireOpen();

@@ -10,6 +10,7 @@ import static io.concord.settings.CacheSetting.TIME_TO_LIVE;
 import static io.concord.settings.SettingSource.FRAMEWORK;
 import static io.concord.settings.SettingValue.DEFAULT;
 
+import io.concord.cache.store.Retention;
 import io.concord.jcache.api.Eviction;
 import io.concord.settings.CacheSetting;
 import io.concord.settings.NearSettings;
@@ -63,27 +64,23 @@ public final class CacheSetup {
     /** The local preset leaves state alone. Concord's region of timestamps keeps no values in an instance, so the local preset covers that region. */
     private <T> Optional<SettingValue<T>> ofPreset(CacheSetting<T> setting) {
         return sources.ofPreset(setting)
-                .filter(value -> keepsPuts()
+                .filter(value -> retention() == Retention.PUTS
                         || sources.isTimestamps()
                         || !(isState() || sources.name().equals(SESSIONS_OF_SHIRO)));
     }
 
     boolean isState() {
-        return keepsEntries() || (sources.isIrreplaceable() && !sources.name().equals("default"));
+        return retention() != Retention.NONE
+                || (sources.isIrreplaceable() && !sources.name().equals("default"));
     }
 
-    /** Returns whether the application has set {@code evictable=false} or the shared preset. */
-    public boolean keepsEntries() {
-        return keepsPuts()
-                || !sharedLimits
-                        .get(EVICTABLE)
-                        .or(() -> sources.layer(FRAMEWORK).get(EVICTABLE))
-                        .orElse(true);
-    }
-
-    /** Returns whether each put acts at once and stays, as with {@code preset=shared}. */
-    public boolean keepsPuts() {
-        return sources.sharedPreset().isPresent();
+    public Retention retention() {
+        if (sources.sharedPreset().isPresent()) {
+            return Retention.PUTS;
+        }
+        var evictable =
+                sharedLimits.get(EVICTABLE).or(() -> sources.layer(FRAMEWORK).get(EVICTABLE));
+        return evictable.orElse(true) ? Retention.NONE : Retention.ENTRIES;
     }
 
     public <T> T get(CacheSetting<T> setting) {

@@ -109,12 +109,12 @@ public record CacheSources(
                 : own;
     }
 
-    /** Adds the settings of a builder of local caches. Only the properties that name this cache override them. */
+    /** Sets the settings of a builder of local caches, in place of an earlier builder's. Only the properties that name this cache override them. */
     public CacheSources builtWith(SettingLayer settings) {
         var all = new HashMap<>(settings.with(VALUES, Optional.of(LOCAL)).values());
         all.replaceAll(matching(client.ofStarter(), name).values()::getOrDefault);
         var built = with(SettingSource.CREATOR, expiryOfDefaults -> SettingLayer.EMPTY)
-                .with(ONE_CACHE, new SettingLayer(all)::with);
+                .with(ONE_CACHE, ofEarlierBuilder -> new SettingLayer(all).with(matching(client.ofClient(), name)));
         var place = built.chosen(VALUES).or(() -> built.ofPreset(VALUES)).orElseThrow();
         if (!place.value().equals(LOCAL)) {
             throw new IllegalStateException(

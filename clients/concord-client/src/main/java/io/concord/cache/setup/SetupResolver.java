@@ -53,7 +53,6 @@ public final class SetupResolver {
     private volatile CacheSetup shared;
     private volatile CacheSetup local;
     private volatile boolean usedDirectly;
-    private boolean hasBuilder;
 
     public SetupResolver(CacheSources sources, NearSettings near) {
         this.name = sources.name();
@@ -93,13 +92,8 @@ public final class SetupResolver {
 
     /** See {@link CacheSources#builtWith}. A view that a framework has opened in advance does not count any more. */
     public synchronized void addBuilder(SettingLayer settings) {
-        if (hasBuilder) {
-            throw new IllegalStateException(
-                    "cache '" + name + "' is built already; share that cache, or give this one another name");
-        }
         change(sources -> sources.builtWith(settings));
         modes.clear();
-        hasBuilder = true;
     }
 
     /** Adds a framework's expiry, unless it has given one before. */

@@ -15,6 +15,7 @@ import io.concord.cache.store.Backend.Held;
 import io.concord.cache.store.Backend.LoadOwner;
 import io.concord.cache.store.Backend.ReadResult;
 import io.concord.cache.store.Caller;
+import io.concord.cache.store.Retention;
 import io.concord.cache.store.Scope;
 import io.concord.core.model.Key;
 import io.concord.core.model.Precondition;
@@ -71,7 +72,7 @@ public record SharedSlot(
 
     @Override
     public CompletionStage<ReadResult> readPut() {
-        if (!cluster.keepsPuts()) {
+        if (cluster.retention() != Retention.PUTS) {
             return EntrySlot.super.readPut();
         }
         return lenient()
@@ -234,7 +235,7 @@ public record SharedSlot(
                 return cluster.requests()
                         .evict(name, content.tags(), Math.max(0, since))
                         .thenApply(evicted -> {
-                            isUnchecked = evicted.stamp() == 0 || cluster.keepsEntries();
+                            isUnchecked = evicted.stamp() == 0 || cluster.retention() != Retention.NONE;
                             if (isUnchecked) {
                                 return ANY_TIME;
                             }

@@ -83,11 +83,11 @@ public final class SharedValues implements ValueStore {
     }
 
     @Override
-    public CompletionStage<FillResult> create(EntrySlot slot, Object value, Set<String> tags) {
-        return create(slot, value, tags, false);
+    public CompletionStage<FillResult> create(EntrySlot slot, Object value, Set<String> tags, long stamp) {
+        return putIfAbsent(slot, value, tags, false);
     }
 
-    private CompletionStage<FillResult> create(
+    private CompletionStage<FillResult> putIfAbsent(
             EntrySlot slot, Object value, Set<String> tags, boolean replacesUndecodable) {
         cluster.requireOpen();
         return cluster.integration()
@@ -101,11 +101,11 @@ public final class SharedValues implements ValueStore {
 
         return slot.read()
                 .thenCompose(read -> read.value() == null
-                        ? create(slot, value, tags)
+                        ? putIfAbsent(slot, value, tags, false)
                         : CompletableFuture.completedFuture(new FillResult(false, read.value())))
                 .exceptionallyCompose(failure -> failure.getCause() instanceof UndecodableException cause
                                 && writes.policy().isMiss(cause)
-                        ? create(slot, value, tags, true)
+                        ? putIfAbsent(slot, value, tags, true)
                         : CompletableFuture.failedFuture(failure));
     }
 

@@ -58,14 +58,8 @@ public interface Backend extends Relay.Store {
         return true;
     }
 
-    /** Returns whether the cache has {@code evictable=false}, so that its entries may be the only copy of some data. */
-    default boolean keepsEntries() {
-        return false;
-    }
-
-    /** See {@link Retention#PUTS}. */
-    default boolean keepsPuts() {
-        return false;
+    default Retention retention() {
+        return Retention.NONE;
     }
 
     /** Counts the removals that have happened only after their batch. */
@@ -148,7 +142,7 @@ public interface Backend extends Relay.Store {
     /** Clears the cache for the application. Completes with whether there were entries. */
     CompletionStage<Boolean> clear();
 
-    /** Removes entries without the cache's writer and statistics. Spares the puts if the cache {@link #keepsPuts}. */
+    /** Removes entries without the cache's writer and statistics. Spares the puts if the cache has {@link Retention#PUTS}. */
     CompletionStage<?> discard(Scope scope);
 
     default CompletionStage<?> discardWithPuts(Scope scope) {
@@ -205,7 +199,7 @@ public interface Backend extends Relay.Store {
 
         CompletionStage<ReadResult> read();
 
-        /** Like {@link #read}, but misses a loaded value. Only a cache that {@link #keepsPuts} can tell a put. */
+        /** Like {@link #read}, but misses a loaded value. Only a cache with {@link Retention#PUTS} can tell a put. */
         default CompletionStage<ReadResult> readPut() {
             return read().thenApply(ignored -> new ReadResult(null, LoadOwner.UNDECIDED));
         }

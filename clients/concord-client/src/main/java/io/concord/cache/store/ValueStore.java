@@ -49,7 +49,7 @@ public interface ValueStore {
     /** Notes a miss of a read that has neither a method nor a loader. */
     default void missedDirectly(Object key) {}
 
-    /** See {@link io.concord.cache.internal.MethodResults#returned}. */
+    /** See {@link io.concord.cache.internal.EngineCache#returned}. */
     default void returned(Object key, @Nullable Object result, long stamp) {}
 
     /** Returns the other names under which equal keys are cached. */
@@ -58,8 +58,8 @@ public interface ValueStore {
     /** Removes the entry that a key has under another name. Completes with whether there was one. */
     CompletionStage<Boolean> removeAlias(Object key, Key alias);
 
-    /** Stores the value unless the slot has one. */
-    CompletionStage<FillResult> create(EntrySlot slot, Object value, Set<String> tags);
+    /** Stores the value unless the slot has one. A local value is also refused if its key has changed after the stamp. */
+    CompletionStage<FillResult> create(EntrySlot slot, Object value, Set<String> tags, long stamp);
 
     /** Returns the key of a slot in a form that the loader cannot change. */
     default Object keyForLoad(EntrySlot slot) {

@@ -92,9 +92,7 @@ final class BackgroundFills {
             return requests.changedSince(marks.stampFor(fill.start()))
                     .thenApply(changed -> marks.allows(fingerprint, fill.start()) && !changed.test(fingerprint));
         });
-        return Boolean.TRUE.equals(policy.await(availability.limit(valid, false), "reads from the database"))
-                ? fill.value()
-                : null;
+        return Boolean.TRUE.equals(policy.awaitRead(availability.limit(valid, false))) ? fill.value() : null;
     }
 
     boolean isQueued(Object key) {

@@ -1,6 +1,6 @@
 package io.concord.jcache.hibernate;
 
-import io.concord.cache.internal.OutageSource;
+import io.concord.cache.internal.EngineManager;
 import io.concord.cache.setup.SetupResolver;
 import io.concord.jcache.api.ConcordCache;
 import io.concord.jcache.api.ConcordCaches;
@@ -122,7 +122,7 @@ public class ConcordRegionFactory extends JCacheRegionFactory {
 
     private synchronized Outage outage() {
         if (outage == null) {
-            outage = OutageSource.of((ConcordCaches) getCacheManager());
+            outage = EngineManager.outageOf((ConcordCaches) getCacheManager());
         }
         return outage;
     }

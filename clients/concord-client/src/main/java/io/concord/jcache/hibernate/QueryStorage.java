@@ -80,7 +80,7 @@ final class QueryStorage extends RegionStorage {
         }
         // Taken before the invalidations are read, because a resent eviction can arrive in between.
         boolean hasPendingEvictions = tables.hasPendingEvictions();
-        var changed = tables.policy.await(tables.limited(changedSince((Long) entry[2])), "reads from the database");
+        var changed = tables.policy.awaitRead(tables.limited(changedSince((Long) entry[2])));
         if (changed == null || hasPendingEvictions || !entry[1].equals(connection.clusterId())) {
             return null;
         }

@@ -63,8 +63,9 @@ final class RegionCache {
 
     RegionCache(ConcordCache<?, ?> cache, Outage outage, Supplier<UUID> sharedLabel) {
         this.policy = new RegionPolicy(cache.getName(), cache.resultMode(Optional.empty(), Optional.empty()), outage);
-        this.results = cache.results(policy);
-        this.parts = EngineParts.of(results);
+        var opened = cache.unwrap(EngineParts.Source.class).open(policy);
+        this.results = opened.results();
+        this.parts = opened.parts();
         this.activity = parts.cluster().activity();
         this.requests =
                 new RowRequests(parts.cluster().entries(), parts.cluster().steps());
@@ -90,10 +91,10 @@ final class RegionCache {
     }
 
     /** Returns whether announcements take the place of marks. May wait for the cluster, and throws as the policy says. */
-    boolean isRelayed(String consequence) {
+    boolean isRelayed() {
         var local = local();
         if (local != null && !local.isLeased() && !policy.isOffline()) {
-            policy.await(local.whenRouted(), consequence);
+            policy.await(local.whenRouted());
         }
         return local != null && local.relay() != null;
     }

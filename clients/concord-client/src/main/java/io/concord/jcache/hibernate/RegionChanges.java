@@ -64,7 +64,7 @@ final class RegionChanges {
     CompletableFuture<?> beforeCommit(ChangeSet set) {
         var old = keys().filter(key -> hasAll() || !row(key).isInsert).toList();
         var changes = new ArrayList<CacheChange>();
-        boolean isRelayed = !old.isEmpty() && region.isRelayed(RegionPolicy.NOT_EVICTED);
+        boolean isRelayed = !old.isEmpty() && region.isRelayed();
         if (old.isEmpty() || isSent) {
             return CompletableFuture.completedFuture(false);
         }

@@ -36,7 +36,7 @@ class RegionStorage implements DomainDataStorageAccess {
     public void evictData(Object key) {
         region.countEviction(key);
         region.manualEvictions.incrementAndGet();
-        region.policy.await(region.evict(key), RegionPolicy.NOT_EVICTED);
+        region.policy.await(region.evict(key));
     }
 
     /** Leaves the cache open: other session factories may use it, and evictions may still wait. */

@@ -197,7 +197,7 @@ final class TransactionContext implements CacheTransactionSynchronization {
         if (!isDeferred) {
             evictChanges(false);
             if (region.policy.isOffline()) {
-                region.policy.await(region.policy.postponed(), RegionPolicy.NOT_EVICTED);
+                region.policy.await(region.policy.postponed());
             }
         } else {
             observeEnding();
@@ -224,7 +224,7 @@ final class TransactionContext implements CacheTransactionSynchronization {
         var sent = new LinkedHashMap<RegionCache, CompletableFuture<?>>();
         changes.forEach((region, own) -> sent.put(region, own.beforeCommit(changeSet)));
         changeSet.beforeCommit();
-        sent.forEach((region, batch) -> region.policy.await(batch, RegionPolicy.NOT_EVICTED));
+        sent.forEach((region, batch) -> region.policy.await(batch));
     }
 
     /** Never throws, because the database may have committed. */

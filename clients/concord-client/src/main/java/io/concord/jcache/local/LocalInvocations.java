@@ -4,6 +4,7 @@ import io.concord.cache.operation.EntryState;
 import io.concord.cache.store.Stages;
 import io.concord.jcache.processor.ProcessedEntry;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
@@ -95,7 +96,11 @@ public final class LocalInvocations<K, V> {
                             yield Stages.DONE;
                         }
                         case LOADED ->
-                            writes.store(key, entry.getValue(), stamp, true).write();
+                            writes.store(
+                                            key,
+                                            entry.getValue(),
+                                            cache.calls.beginPut(key, stamp).asLoad())
+                                    .write();
                         case SET -> create();
                         case REMOVED -> writes.delete(key);
                     });
@@ -103,14 +108,14 @@ public final class LocalInvocations<K, V> {
 
         /** Many processors remove an entry only if it exists. Another instance may have the entry, so this evicts it there. */
         private CompletionStage<?> evictElsewhere() {
-            var earlier = cache.misses.find(key);
-            if (earlier != null && !cache.contents.isEvictedSince(key, earlier.stamp())) {
-                cache.misses.forget(key);
+            var earlier = cache.calls.stampOfMiss(key);
+            if (earlier.isPresent() && !cache.contents.isEvictedSince(key, earlier.getAsLong())) {
+                cache.calls.forget(key);
             }
             cache.warnings.foundNothing(key);
             // A load may follow, and its stamp must be later than this eviction.
             cache.policy.await(cache.results.evict(key));
-            cache.misses.missedInDoubt(key, cache.results.stamp());
+            cache.calls.missedInDoubt(key);
             return Stages.DONE;
         }
 
@@ -123,10 +128,11 @@ public final class LocalInvocations<K, V> {
             }
             if (before != null) {
                 throw new EntryProcessorException(
-                        "an entry processor may not change a local value, because each instance has its own; call put or remove. "
-                                + cache.warnings.remedy);
+                        "an entry processor may not change a local value, because each instance has its own; call put or remove."
+                                + " If the cache holds state, such as counters, locks or sessions, set concord.client.caches."
+                                + cache.contents.entries().name() + ".values=shared, or give it preset=shared");
             }
-            cache.misses.missed(key, stamp);
+            cache.calls.missed(List.of(key), stamp);
 
             return writes.write(key, entry.getValue());
         }

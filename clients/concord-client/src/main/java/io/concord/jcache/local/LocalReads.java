@@ -1,8 +1,7 @@
 package io.concord.jcache.local;
 
 import io.concord.cache.NoValue;
-import io.concord.cache.internal.DirectMisses;
-import io.concord.cache.internal.LocalHits;
+import io.concord.cache.internal.DirectCalls;
 import io.concord.cache.statistics.CacheStatistics;
 import io.concord.jcache.operation.PlainEntry;
 import io.concord.jcache.operation.ReadThrough;
@@ -10,7 +9,6 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -21,55 +19,39 @@ import org.jspecify.annotations.Nullable;
 /** Reads local values, and loads the missing ones if the cache reads through. A load sends no message. Thread-safe. */
 public final class LocalReads<K, V> {
     private final LocalParts<K, V> cache;
-    private final LocalHits hits;
-    private final CacheStatistics statistics;
     private final ReadThrough<K, V> loader;
-
     // A hit reads these, so it saves the way through the cache.
-    private final boolean notesEachHit;
-    private final StateWarnings warnings;
-    private final DirectMisses misses;
+    private final DirectCalls calls;
+    private final CacheStatistics statistics;
+    private final boolean hasOwnExpiry;
 
     public LocalReads(LocalParts<K, V> cache) {
         this.cache = cache;
-        this.hits = Objects.requireNonNull(((LocalHits.Source) cache.results).localHits());
+        this.calls = cache.calls;
         this.statistics = cache.wiring.statistics();
-        this.notesEachHit = cache.putAfterMissIsLoad || !cache.expiry.isStandard();
-        this.warnings = cache.warnings;
-        this.misses = cache.misses;
+        this.hasOwnExpiry = !cache.expiry.isStandard();
         this.loader = cache.wiring.loader();
     }
 
     public @Nullable V get(K key) {
-        var value = hits.find(key);
+        var value = calls.find(key);
         return value != null ? hit(key, value) : readOrLoad(key);
     }
 
     private @Nullable V hit(K key, Object value) {
         statistics.localHit();
-        warnings.hit(key);
-        if (notesEachHit || misses.mayBeOvertaken(key)) {
+        if (hasOwnExpiry) {
             cache.expiry.accessed(key, value);
-            misses.hit(key);
         }
         return cache.typed(value);
     }
 
     private @Nullable V readOrLoad(K key) {
         cache.wiring.arguments().key(key);
-        if (cache.readsThrough) {
-            return readThrough(key);
-        }
-        var value = read(key);
-        if (value == null) {
-            cache.misses.missed(key, cache.results.stamp());
-        }
-        return value;
+        return cache.readsThrough ? readThrough(key) : counted(key, calls.get(key, () -> cache.results.get(key)));
     }
 
-    private @Nullable V read(K key) {
-        var value = afterPut(key);
-        value = value != null ? value : cache.results.get(key);
+    private @Nullable V counted(K key, @Nullable Object value) {
         if (value == null) {
             statistics.missOfAdapter();
             return null;
@@ -77,25 +59,17 @@ public final class LocalReads<K, V> {
         return hit(key, value);
     }
 
-    private @Nullable Object afterPut(K key) {
-        if (!cache.hasPuts) {
-            return null;
-        }
-        synchronized (cache.monitorOf(key)) {
-            return hits.find(key);
-        }
-    }
-
     private @Nullable V readThrough(K key) {
         var load = new Load(key);
-        var value = afterPut(key);
+        Object value;
         try {
-            value = value != null ? value : cache.results.get(key, load);
+            value = cache.results.get(key, load);
         } catch (NoValue e) {
             statistics.missOfAdapter();
             return null;
         }
         if (!load.hasRun) {
+            calls.hit(key);
             return hit(key, value);
         }
         statistics.missOfAdapter();
@@ -124,33 +98,28 @@ public final class LocalReads<K, V> {
     }
 
     public Map<K, V> getAll(Set<? extends K> keys) {
+        if (!cache.readsThrough) {
+            return calls.getAll(keys, () -> readAll(keys));
+        }
+        var found = readAll(keys);
+        found.keySet().forEach(calls::hit);
+        var missing = new LinkedHashSet<K>(keys);
+        missing.removeAll(found.keySet());
+        found.putAll(cache.load(missing));
+        return found;
+    }
+
+    private Map<K, V> readAll(Set<? extends K> keys) {
         var found = new HashMap<K, V>();
-        var missing = new LinkedHashSet<K>();
         for (K key : keys) {
-            var value = read(key);
-            if (value == null) {
-                missing.add(key);
-            } else {
-                found.put(key, value);
-            }
+            found.computeIfAbsent(key, absent -> counted(key, cache.results.get(key)));
         }
-        if (cache.readsThrough) {
-            found.putAll(cache.load(missing));
-        } else if (!missing.isEmpty()) {
-            cache.misses.missedAll(missing, cache.results.stamp());
-        }
+
         return found;
     }
 
     public boolean containsKey(K key) {
-        boolean isPresent = cache.peek(key) != null;
-        if (isPresent) {
-            cache.warnings.contained(key);
-            cache.misses.hit(key);
-        } else {
-            cache.misses.missed(key, cache.results.stamp());
-        }
-        return isPresent;
+        return calls.contains(key, () -> cache.peek(key)) != null;
     }
 
     /** Takes the keys now, and each value when the iterator reaches it. */

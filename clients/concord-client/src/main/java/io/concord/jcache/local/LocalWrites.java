@@ -1,5 +1,6 @@
 package io.concord.jcache.local;
 
+import io.concord.cache.internal.DirectPut;
 import io.concord.cache.store.Stages;
 import io.concord.jcache.api.ConcordCacheException;
 import io.concord.jcache.operation.WriteThrough;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -29,9 +31,6 @@ public record LocalWrites<K, V>(LocalParts<K, V> cache) {
     /** The engine remembers a limited number of changes, so a longer series of puts would outdate its own stamp. */
     private static final int LOADS_PER_STAMP_MAX = 8_192;
 
-    /** The stamp of a put that follows no miss and no writer. */
-    private static final long UNCHECKED = Long.MAX_VALUE;
-
     /** The answer of an operation, and the write that its caller must wait for. */
     record Started<R>(@Nullable R answer, CompletionStage<?> write) {}
 
@@ -45,11 +44,11 @@ public record LocalWrites<K, V>(LocalParts<K, V> cache) {
 
     public boolean putIfAbsent(K key, V value) {
         return decide(key, before -> {
-                    if (cache.misses.find(key) == null) {
+                    if (cache.calls.stampOfMiss(key).isEmpty()) {
                         cache.warnings.compared();
                     }
                     if (before.isPresent()) {
-                        cache.misses.forget(key);
+                        cache.calls.forget(key);
                     }
                     return new Started<>(before.orElse(null), before.isEmpty() ? write(key, value) : Stages.DONE);
                 })
@@ -65,7 +64,7 @@ public record LocalWrites<K, V>(LocalParts<K, V> cache) {
     public boolean replace(K key, V expected, V value) {
         cache.warnings.compared();
         return changeIfEqual(key, expected, () -> {
-            cache.misses.forget(key);
+            cache.calls.forget(key);
             return write(key, value);
         });
     }
@@ -116,7 +115,7 @@ public record LocalWrites<K, V>(LocalParts<K, V> cache) {
 
     /** If the writer fails for some entries, stores only the others, and then throws its exception. */
     public void putAll(Map<? extends K, ? extends V> entries) {
-        long stamp = stampBeforeWriter();
+        var stamp = stampBeforeWriter();
         var written = cache.wiring.writer().writeAll(entries);
         changeAll(written, key -> startPut(key, Objects.requireNonNull(entries.get(key)), stamp));
     }
@@ -139,7 +138,7 @@ public record LocalWrites<K, V>(LocalParts<K, V> cache) {
     }
 
     public void clear() {
-        cache.misses.forget();
+        cache.calls.forgetAll();
         cache.policy.await(cache.results.clear());
     }
 
@@ -163,7 +162,7 @@ public record LocalWrites<K, V>(LocalParts<K, V> cache) {
 
     /** Returns the work of {@code loadAll}, for another thread. This thread's later puts of the keys are changes. */
     public Runnable loading(Set<K> keys, boolean replacing) {
-        keys.forEach(cache.misses::forget);
+        keys.forEach(cache.calls::forget);
         return () -> {
             for (var part : split(keys, LOADS_PER_STAMP_MAX)) {
                 // The reads bring a current stamp.
@@ -192,39 +191,37 @@ public record LocalWrites<K, V>(LocalParts<K, V> cache) {
         var loaded = cache.wiring.loader().loadAll(keys);
         each(keys, key -> {
             var value = loaded.get(key);
-            return value == null ? evict(key) : store(key, value, stamp, false).write();
+            return value == null
+                    ? evict(key)
+                    : store(key, value, cache.calls.beginPut(key, stamp)).write();
         });
     }
 
-    private long stampBeforeWriter() {
+    private OptionalLong stampBeforeWriter() {
         if (!cache.wiring.writer().isConfigured()) {
-            return UNCHECKED;
+            return OptionalLong.empty();
         }
         cache.awaitLease();
-        return cache.results.stamp();
+        return OptionalLong.of(cache.results.stamp());
     }
 
     CompletionStage<?> write(K key, V value) {
-        long stamp = stampBeforeWriter();
+        var stamp = stampBeforeWriter();
         cache.wiring.writer().write(key, value);
         return startPut(key, value, stamp);
     }
 
-    /** After a writer, the value is in the database. So the put is a change, whatever the thread has read before. */
-    private CompletionStage<?> startPut(K key, V value, long stampOfWriter) {
-        var miss = cache.misses.take(key);
-        cache.warnings.stored(value);
+    private CompletionStage<?> startPut(K key, V value, OptionalLong stampOfWriter) {
         cache.spring.putCalled();
-        if (miss == null && cache.contents.peek(key) != null) {
-            cache.warnings.replaced(key);
+        var put = cache.calls.beginPut(key);
+        if (stampOfWriter.isPresent()) {
+            // The value is in the database now. So the put is a change, whatever the thread has read before.
+            put = put.afterMiss(stampOfWriter.getAsLong());
+        } else if (put.isLoad() && cache.readsThrough) {
+            // The loader loads the values.
+            put = put.asChange();
         }
-        var stored = miss == null || stampOfWriter != UNCHECKED
-                ? store(key, value, stampOfWriter, false)
-                : store(
-                        key,
-                        value,
-                        miss.stampOfPut(key, cache.results, cache.contents),
-                        cache.putAfterMissIsLoad && miss.precedesLoad());
+        var stored = store(key, value, put);
         if (Boolean.TRUE.equals(stored.answer())) {
             cache.wiring.statistics().localPut();
         }
@@ -232,31 +229,23 @@ public record LocalWrites<K, V>(LocalParts<K, V> cache) {
     }
 
     /** The answer is false for a new entry that expires at once. */
-    Started<Boolean> store(K key, V value, long stamp, boolean isLoad) {
-        boolean isUpdate = !isLoad && cache.contents.peek(key) != null;
+    Started<Boolean> store(K key, V value, DirectPut put) {
+        boolean isUpdate = !put.isLoad() && cache.contents.peek(key) != null;
         var setExpiry = cache.expiry.beforeStoring(key, value, isUpdate);
         if (setExpiry == null) {
-            return new Started<>(isUpdate, isLoad ? Stages.DONE : evict(key));
+            return new Started<>(isUpdate, put.isLoad() ? Stages.DONE : evict(key));
         }
-        cache.misses.overtake(key);
-        var write = (isLoad ? cache.results.fill(key, value, stamp) : change(key, value, stamp)).toCompletableFuture();
+        // With evictable=false, the view for direct puts would ignore the stamp.
+        var view = cache.results.keepsEntries() ? cache.results : cache.results.forDirectPuts();
+        var write = put.start(view, key, value).toCompletableFuture();
         boolean isDone = write.isDone();
         setExpiry.run();
         // Without a lease, or through the Raft log, the engine stores the value only at the end.
         return new Started<>(true, isDone ? write : write.whenComplete((done, failure) -> setExpiry.run()));
     }
 
-    private CompletionStage<?> change(K key, V value, long stamp) {
-        // With evictable=false, a direct put would ignore its stamp.
-        var puts = cache.results.keepsEntries() ? cache.results : cache.results.forDirectPuts();
-        cache.hasPuts = true;
-        synchronized (cache.monitorOf(key)) {
-            return stamp == UNCHECKED ? puts.put(key, value, Set.of()) : puts.fillOrEvict(key, value, stamp);
-        }
-    }
-
     CompletionStage<?> delete(K key) {
-        cache.warnings.removed(key);
+        cache.calls.evicting(key);
         cache.wiring.writer().delete(key);
         return startRemoval(key);
     }
@@ -268,7 +257,7 @@ public record LocalWrites<K, V>(LocalParts<K, V> cache) {
     }
 
     CompletionStage<?> evict(K key) {
-        cache.misses.forget(key);
+        cache.calls.forget(key);
         return cache.results.evict(key);
     }
 }

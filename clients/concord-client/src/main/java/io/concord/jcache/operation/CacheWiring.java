@@ -76,7 +76,7 @@ public record CacheWiring<K, V>(
     public void missed(Collection<?> keys) {
         long stamp = store().connection().stamp();
         if (stamp != 0 && putsCanBeLoads()) {
-            entries.misses().missedAll(keys, stamp);
+            entries.misses().missed(keys, stamp);
         }
     }
 

@@ -117,6 +117,16 @@ class EvictionOrderTest {
         }
     }
 
+    /** An unbounded search would use up the hits of all entries, and reach the only one that was not read. */
+    @Test
+    void the_search_among_many_popular_entries_ends_early() {
+        places = 100_000;
+        loop(places, 1);
+        IntStream.range(0, places).filter(key -> key != 50_000).forEach(this::read);
+
+        assertThat(evict().fingerprint).isLessThan(10_000);
+    }
+
     /** These keys are negative, so they are in no loop. */
     private int popularKey() {
         return -(int) Math.pow(20_000, random.nextDouble());

@@ -2,6 +2,7 @@ package io.concord.cache.setup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.concord.cache.store.Retention;
 import io.concord.jcache.api.Eviction;
 import io.concord.jcache.api.OnUnavailable;
 import io.concord.jcache.api.ResultMode;
@@ -61,11 +62,11 @@ class LocalPresetTest {
     @Test
     void a_region_of_hibernate_stays_evictable_with_the_shared_preset() {
         var books = cache("com.acme.Book", "preset=shared");
-        assertThat(books.ofSharedValues().keepsPuts()).isTrue();
+        assertThat(books.ofSharedValues().retention()).isEqualTo(Retention.PUTS);
 
         books.noteRegion();
 
-        assertThat(books.ofSharedValues().keepsEntries()).isFalse();
+        assertThat(books.ofSharedValues().retention()).isEqualTo(Retention.NONE);
         assertThat(books.ofSharedValues().eviction().evictable()).contains(true);
     }
 

@@ -1,5 +1,6 @@
 package io.concord.cdi.internal;
 
+import io.concord.cache.internal.LoadingThreads;
 import io.concord.jcache.api.CacheTransaction;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -40,7 +41,7 @@ record Advice(
 
     @Nullable Object around(Invocation call, Shared shared, Body body) throws Exception {
         if (call.getCacheAnnotation() instanceof CacheResult result) {
-            return load(call, shared, () -> MethodCache.loading(body), result.skipGet());
+            return load(call, shared, () -> LoadingThreads.during(body::run), result.skipGet());
         }
         boolean isAfter = call.operation().attributes.after();
         var cache = values.apply(call).begin(shared.changes, !isAfter, call.getCacheAnnotation() instanceof CachePut);

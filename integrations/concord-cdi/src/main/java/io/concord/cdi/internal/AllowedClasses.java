@@ -1,6 +1,6 @@
 package io.concord.cdi.internal;
 
-import io.concord.cache.internal.MethodTypes;
+import io.concord.cache.internal.EngineManager;
 import io.concord.jcache.ConcordCachingProvider;
 import io.concord.jcache.codec.DeclaredTypes;
 import java.lang.reflect.Type;
@@ -32,7 +32,7 @@ final class AllowedClasses {
     /** Also reaches a manager that the application has opened, which lacks the {@link #filter}. */
     void declareTo(CacheManager manager) {
         if (manager.getCachingProvider() instanceof ConcordCachingProvider) {
-            manager.unwrap(MethodTypes.class).declare(() -> types);
+            EngineManager.of(manager).declareTypes(() -> types);
         }
     }
 

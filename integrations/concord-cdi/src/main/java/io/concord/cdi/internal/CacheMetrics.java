@@ -64,7 +64,7 @@ public class CacheMetrics {
         if (used.ofMethods() != null) {
             var methods = used.ofMethods();
             gauge("cache.offline", tag, () -> methods.isOffline() ? 1L : 0L);
-            gauge("cache.unstored.results", tag, used.ofMethods()::unstoredResults);
+            gauge("cache.unstored.results", tag, used.ofMethods()::uncachedResults);
         }
     }
 

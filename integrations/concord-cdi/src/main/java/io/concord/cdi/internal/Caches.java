@@ -1,10 +1,9 @@
 package io.concord.cdi.internal;
 
 import io.concord.cache.internal.DirectCache;
-import io.concord.cache.internal.FrameworkSettings;
-import io.concord.cache.internal.MethodCaches;
-import io.concord.cache.internal.OutageSource;
+import io.concord.cache.internal.EngineManager;
 import io.concord.cdi.NamedCache;
+import io.concord.jcache.api.CallContext;
 import io.concord.jcache.api.ConcordCache;
 import io.concord.jcache.api.ConcordCaches;
 import io.concord.jcache.api.Eviction;
@@ -55,7 +54,7 @@ public class Caches implements DirectCache.Source {
     /** Only a cache that is stored by reference shows the local values of annotations to direct calls. */
     private boolean declareByReference(String name) {
         try {
-            return manager.unwrap(MethodCaches.class).declare(name);
+            return EngineManager.of(manager).declareForMethods(name);
         } catch (IllegalArgumentException ofOtherProvider) {
             return false;
         }
@@ -105,12 +104,12 @@ public class Caches implements DirectCache.Source {
     }
 
     @Override
-    public DirectCache openDirect(
+    public synchronized DirectCache openDirect(
             String name, Map<String, String> settings, @Nullable ToLongBiFunction<Object, Object> weigher) {
-        var cache = manager.unwrap(FrameworkSettings.OfManager.class).openLocal(name, settings);
+        var cache = EngineManager.of(manager).openLocal(name, settings);
         // An earlier view lacks the settings of the builder.
         ofMethods.remove(cache);
-        return open(cache, weigher).new Direct();
+        return open(cache, weigher).direct();
     }
 
     private MethodCache open(ConcordCache<Object, Object> concord, @Nullable ToLongBiFunction<Object, Object> weigher) {
@@ -120,13 +119,15 @@ public class Caches implements DirectCache.Source {
         var outage = outages.computeIfAbsent(concord.getCacheManager(), owner -> {
             // A resolver can have a manager of its own.
             extension.declareTypesTo(owner);
-            return OutageSource.of(owner.unwrap(ConcordCaches.class));
+            return EngineManager.outageOf(owner.unwrap(ConcordCaches.class));
         });
         var opened = ofMethods.computeIfAbsent(
                 concord,
                 absent -> new MethodCache(
                         concord,
-                        OptionalApi.TRANSACTIONS.isPresent() ? JtaTransactions.of(beans) : Transactions.NONE,
+                        OptionalApi.TRANSACTIONS.isPresent()
+                                ? RegistryLookup.transactionsOf(beans)
+                                : new CallContext() {},
                         outage,
                         weigher));
         used.fire(new Used(concord, opened));

@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** The keys of one notice, by their caches. Not thread-safe. */
 public final class NoticeKeys {
@@ -82,11 +83,23 @@ public final class NoticeKeys {
 
     /** Applies the notice in this instance. */
     public void invalidate(long tick) {
+        invalidate(tick, cache -> false);
+    }
+
+    /** @param hasOnlyPuts tests whether this instance stores a value for each key of a cache */
+    void invalidate(long tick, Predicate<LeasedValues> hasOnlyPuts) {
         for (var entry : byCache.entrySet()) {
             var slots = new ArrayList<Invalidated.Slot>(entry.getValue().size());
             entry.getValue().forEach((name, digest) -> slots.add(new Invalidated.Slot(name, tick, digest)));
-            entry.getKey().cursor.ownTick = tick;
-            entry.getKey().invalidate(new Invalidated(slots.isEmpty() ? tick : 0, slots), DropReason.CLEARED);
+            var cache = entry.getKey();
+            cache.cursor.ownTick = tick;
+            Runnable invalidation =
+                    () -> cache.invalidate(new Invalidated(slots.isEmpty() ? tick : 0, slots), DropReason.CLEARED);
+            if (hasOnlyPuts.test(cache)) {
+                cache.changed.asOwnPut(invalidation);
+            } else {
+                invalidation.run();
+            }
         }
     }
 }

@@ -121,13 +121,15 @@ public final class Notifier implements Relay {
             ended.forEach(one -> one.unblock.run());
             long tick = subscriber.reader.tick();
             changes.forEach(change -> change.takeStamp(tick));
-            if (ended.isEmpty() && changes.size() == 1 && changes.get(0).storesValue()) {
-                changes.get(0).cache.changed.asOwnPut(() -> keys.invalidate(tick));
-            } else {
-                keys.invalidate(tick);
-            }
+            keys.invalidate(tick, cache -> hasOnlyPuts(cache, changes, ended));
             keys.caches().forEach(subscriber.state()::advance);
         });
+    }
+
+    /** Returns whether this instance stores a value for each key that a notice has in a cache. */
+    private static boolean hasOnlyPuts(LeasedValues cache, List<OwnChange> changes, List<Announced> ended) {
+        return changes.stream().allMatch(change -> !change.cache.equals(cache) || change.storesValue())
+                && ended.stream().noneMatch(one -> one.keys.caches().contains(cache));
     }
 
     /**

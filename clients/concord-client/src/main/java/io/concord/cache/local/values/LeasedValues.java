@@ -8,17 +8,20 @@ import io.concord.core.operation.Invalidated.Slot;
 import io.concord.core.protocol.client.CacheCounts.Count;
 import io.concord.jcache.api.DropReason;
 import io.concord.jcache.api.NearCacheStatistics;
+import java.lang.ref.WeakReference;
 import java.util.Collection;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,7 +41,9 @@ public final class LeasedValues implements NearCacheStatistics {
     private static final int EXPIRIES_PER_TICK_MAX = 4_096;
     private static final int OWN_CHANGES_MAX = 1_024;
 
-    public final LocalMap values;
+    /** The values of the newest view, which the statistics describe. */
+    public volatile LocalMap values;
+
     public final LongAdder hits = new LongAdder();
 
     /** The further hits, which the statistics of JSR-107 count, too. So each hit changes only one counter. */
@@ -65,6 +70,10 @@ public final class LeasedValues implements NearCacheStatistics {
     private final Map<Integer, Integer> ownChanges = new ConcurrentHashMap<>();
 
     private final Set<String> logged = ConcurrentHashMap.newKeySet();
+
+    /** The maps of caches that the application has built before under this name. They get all invalidations while they are in use. */
+    private final List<WeakReference<LocalMap>> earlierMaps = new CopyOnWriteArrayList<>();
+
     private volatile boolean used;
     private volatile boolean isClosed;
     private long usedNanos;
@@ -81,6 +90,23 @@ public final class LeasedValues implements NearCacheStatistics {
         return namespace;
     }
 
+    /** Gives the next views values of their own. Call it under the subscriber's lock. */
+    public void addMap(long entriesMax, long weightMax) {
+        earlierMaps.removeIf(map -> map.refersTo(null));
+        earlierMaps.add(new WeakReference<>(values));
+        values = values.successor(entriesMax, weightMax);
+    }
+
+    private void inAllMaps(Consumer<LocalMap> step) {
+        step.accept(values);
+        for (var reference : earlierMaps) {
+            var map = reference.get();
+            if (map != null) {
+                step.accept(map);
+            }
+        }
+    }
+
     /** Call this before the first load with the prefix begins. */
     public KeyVersions versions(String prefix) {
         return versionsByPrefix.computeIfAbsent(prefix, KeyVersions::new);
@@ -94,7 +120,7 @@ public final class LeasedValues implements NearCacheStatistics {
         ownChanges.put(name.fingerprint(), hash);
     }
 
-    /** Returns whether all changes that have returned to their writers are applied. Check this before {@link #find}. */
+    /** Returns whether all changes that have returned to their writers are applied. Check this before each read. */
     public boolean isLeased(long nowNanos) {
         if (!used) {
             used = true;
@@ -109,17 +135,9 @@ public final class LeasedValues implements NearCacheStatistics {
         return shared == null ? cursor.stamp : shared.stamp;
     }
 
-    public @Nullable LocalEntry find(Object key, long nowNanos) {
-        return values.get(key, nowNanos);
-    }
-
-    public Stream<LocalEntry> live(long nowNanos) {
-        return values.live(nowNanos);
-    }
-
     /** Stores an entry, unless it was invalidated after its stamp. */
-    public boolean keep(LocalEntry entry, boolean replacing, long nowNanos) {
-        return values.put(entry, nowNanos, new Admission(this, entry, replacing));
+    public boolean keep(LocalMap map, LocalEntry entry, boolean replacing, long nowNanos) {
+        return map.put(entry, nowNanos, new Admission(this, entry, replacing));
     }
 
     // Justification: a miss is so deep in its calls that the compiler would not inline the creation of a lambda.
@@ -158,13 +176,13 @@ public final class LeasedValues implements NearCacheStatistics {
         return false;
     }
 
-    /** Drops values for a change by the application. */
-    public void drop(int fingerprint) {
-        drop(fingerprint, reasonOfChange(fingerprint));
+    /** Drops values before a change by the application. Its notice then reaches the other maps, like other instances. */
+    public void drop(LocalMap map, int fingerprint) {
+        map.invalidate(fingerprint, Long.MAX_VALUE, reasonOfChange(fingerprint));
     }
 
     public void drop(int fingerprint, DropReason reason) {
-        values.invalidate(fingerprint, Long.MAX_VALUE, reason);
+        inAllMaps(map -> map.invalidate(fingerprint, Long.MAX_VALUE, reason));
     }
 
     private DropReason reasonOfChange(int fingerprint) {
@@ -175,27 +193,19 @@ public final class LeasedValues implements NearCacheStatistics {
         return isOfOtherKeys ? DropReason.AMBIGUOUS_KEY : DropReason.EVICTED;
     }
 
-    public boolean drop(Object key, Object value) {
-        return drop(key, value, DropReason.EVICTED);
-    }
-
-    public boolean drop(Object key, Object value, DropReason reason) {
-        return values.remove(key, value, reason);
-    }
-
     /** Drops all values for a clear by the application. */
     public void dropAll() {
         dropAll(DropReason.CLEARED);
     }
 
     public void dropAll(DropReason reason) {
-        values.invalidateAll(Long.MAX_VALUE, reason);
+        inAllMaps(map -> map.invalidateAll(Long.MAX_VALUE, reason));
     }
 
     /** No invalidation arrives any more, but calls can still be under way. */
     public void close() {
         isClosed = true;
-        values.clear();
+        inAllMaps(LocalMap::clear);
     }
 
     public void invalidate(int fingerprint, long stamp) {
@@ -209,12 +219,12 @@ public final class LeasedValues implements NearCacheStatistics {
     /** Records before it removes, so that a concurrent {@link #keep} is either refused or undone. */
     private void invalidate(Slot slot, DropReason reason) {
         changed.record(slot.fingerprint(), slot.stamp(), slot.digest());
-        values.invalidate(slot.fingerprint(), slot.stamp(), slot.digest(), reason);
+        inAllMaps(map -> map.invalidate(slot.fingerprint(), slot.stamp(), slot.digest(), reason));
     }
 
     private void invalidateAll(long stamp, DropReason reason) {
         changed.recordAll(stamp);
-        values.invalidateAll(stamp, reason);
+        inAllMaps(map -> map.invalidateAll(stamp, reason));
     }
 
     /** Applies invalidations whose stamps are converted already. Each name also concerns the keys that may be equal to its key. */
@@ -318,12 +328,12 @@ public final class LeasedValues implements NearCacheStatistics {
     }
 
     public void limitAge(long millis) {
-        values.limitAge(TimeUnit.MILLISECONDS.toNanos(millis));
+        inAllMaps(map -> map.limitAge(TimeUnit.MILLISECONDS.toNanos(millis)));
     }
 
     /** Frees expired values. Returns whether the application has used the cache since the last call. */
     public boolean tick(long nowNanos) {
-        values.removeExpired(nowNanos, EXPIRIES_PER_TICK_MAX);
+        inAllMaps(map -> map.removeExpired(nowNanos, EXPIRIES_PER_TICK_MAX));
         signs.tick(nowNanos);
         boolean wasUsed = used;
         used = false;
@@ -337,7 +347,7 @@ public final class LeasedValues implements NearCacheStatistics {
 
     public void countIn(CacheActivity activity) {
         activity.include(Count.HITS, this::localHits);
-        activity.includeDrops(values::drops);
+        activity.includeDrops(this::localDrops);
     }
 
     /** Returns how many values were removed to make room. */

@@ -98,6 +98,17 @@ public final class LocalMap {
         });
     }
 
+    /** Returns an empty map with other limits, which continues the counters of this one. */
+    LocalMap successor(long newEntriesMax, long newWeightMax) {
+        var next = new LocalMap(newEntriesMax);
+        next.weightMax = newWeightMax;
+        locked(() -> {
+            next.maxAgeNanos = maxAgeNanos;
+            System.arraycopy(drops, 0, next.drops, 0, drops.length);
+        });
+        return next;
+    }
+
     /** Counts the values beyond the heap tier against the budget of all caches. Call it before the first put. */
     public void limitTiers(TierSizes tiers) {
         limitTiers(tiers, TierBudget.OF_HEAP);
@@ -126,7 +137,7 @@ public final class LocalMap {
     }
 
     /** Returns the entry, and counts that as a use. Returns null if it is absent or has expired. */
-    @Nullable LocalEntry get(Object key, long nowNanos) {
+    public @Nullable LocalEntry get(Object key, long nowNanos) {
         var entry = peek(key, nowNanos);
         if (entry == null) {
             return null;
@@ -260,7 +271,7 @@ public final class LocalMap {
     }
 
     /** Returns whether the key had an entry with this very value. */
-    boolean remove(Object key, @Nullable Object value, DropReason reason) {
+    public boolean remove(Object key, @Nullable Object value, DropReason reason) {
         return locked(() -> {
             var entry = byKey.get(key);
             return entry != null && entry.value == value && drop(entry, reason);
@@ -377,12 +388,12 @@ public final class LocalMap {
     }
 
     /** Counts no use. */
-    Stream<LocalEntry> live(long nowNanos) {
+    public Stream<LocalEntry> live(long nowNanos) {
         return byKey.values().stream().filter(entry -> entry.isLive(nowNanos) && (!entry.isSpared || confirm(entry)));
     }
 
     /** Includes expired entries that have not been freed yet. */
-    long size() {
+    public long size() {
         return locked(() -> size);
     }
 

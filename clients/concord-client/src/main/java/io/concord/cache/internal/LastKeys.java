@@ -1,15 +1,15 @@
-package io.concord.jcache.local;
+package io.concord.cache.internal;
 
 import java.util.concurrent.TimeUnit;
 
 /**
- * The key for which each thread has just called {@code containsKey}. A thread-local would slow down hits, so threads share a few slots
- * without a lock. A collision loses a question, which only delays a warning.
+ * One key for each thread. A thread-local would slow down hits, so threads share a few slots without a lock. A collision loses a key,
+ * which only delays a warning.
  */
-final class LastQuestions {
+final class LastKeys {
     private static final int SLOTS = 32;
 
-    /** A slot has the question and its time, and fills a line of the processor's cache. */
+    /** A slot has the key and its time, and fills a line of the processor's cache. */
     private static final int SLOT_LONGS = 8;
 
     /** A later call more likely belongs to another request. */
@@ -18,7 +18,12 @@ final class LastQuestions {
     private final long[] slots = new long[SLOTS * SLOT_LONGS];
 
     void note(Object key) {
-        slots[slot()] = question(key);
+        slots[slot()] = withThread(key);
+    }
+
+    /** Like {@link #note}, and also reads the clock, for {@link #isRecent}. */
+    void noteNow(Object key) {
+        note(key);
         slots[slot() + 1] = System.nanoTime();
     }
 
@@ -29,10 +34,14 @@ final class LastQuestions {
     }
 
     boolean isLast(Object key) {
-        return slots[slot()] == question(key) && System.nanoTime() - slots[slot() + 1] < RECENT_NANOS;
+        return slots[slot()] == withThread(key);
     }
 
-    private static long question(Object key) {
+    boolean isRecent(Object key) {
+        return isLast(key) && System.nanoTime() - slots[slot() + 1] < RECENT_NANOS;
+    }
+
+    private static long withThread(Object key) {
         return (thread() << Integer.SIZE) | Integer.toUnsignedLong(key.hashCode());
     }
 

@@ -1,23 +1,23 @@
-package io.concord.spring;
+package io.concord.cache.internal;
 
 import io.concord.jcache.api.ResultPolicy;
 import org.jspecify.annotations.Nullable;
 
 /** Marks the threads that compute a value for a cache, for {@link ResultPolicy#isLoading}. */
-final class LoadingThreads {
+public final class LoadingThreads {
     private static final ThreadLocal<Boolean> ACTIVE = ThreadLocal.withInitial(() -> false);
 
-    interface Step<T, E extends Throwable> {
+    public interface Step<T, E extends Throwable> {
         @Nullable T run() throws E;
     }
 
     private LoadingThreads() {}
 
-    static boolean isActive() {
+    public static boolean isActive() {
         return ACTIVE.get();
     }
 
-    static <T, E extends Throwable> @Nullable T during(Step<T, E> step) throws E {
+    public static <T, E extends Throwable> @Nullable T during(Step<T, E> step) throws E {
         var before = ACTIVE.get();
         ACTIVE.set(true);
         try {

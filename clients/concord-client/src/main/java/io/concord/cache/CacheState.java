@@ -24,11 +24,11 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Orders this instance's reads and writes of one cache, whatever call they belong to. A read waits for the writes of its entry, unless
- * they have acted here already. A change that fails is resent as an eviction. Thread-safe.
+ * The state of one cache that all its calls share: its backend, policy and availability, and the writes under way. A read waits for the
+ * writes of its entry, unless this instance has applied them already. A change that fails is resent as an eviction. Thread-safe.
  */
-public final class WriteOrder implements OwnWrites {
-    private static final System.Logger LOG = System.getLogger(WriteOrder.class.getName());
+public final class CacheState implements OwnWrites {
+    private static final System.Logger LOG = System.getLogger(CacheState.class.getName());
     private static final int DETACHED_MAX = 64;
     private static final int UNSTORED_MAX = 1_024;
 
@@ -61,12 +61,12 @@ public final class WriteOrder implements OwnWrites {
     private final Semaphore detached = new Semaphore(DETACHED_MAX);
     private final AtomicBoolean hasExplainedDroppedLoads = new AtomicBoolean();
 
-    WriteOrder(Backend store, ResultPolicy policy, EvictionRetries evictionRetries) {
+    CacheState(Backend store, ResultPolicy policy, EvictionRetries evictionRetries) {
         this(store, policy, evictionRetries, new Availability.Connection(), EnumSet.allOf(Safeguard.class));
     }
 
     /** The caches of a manager share the retries and the connection. */
-    WriteOrder(
+    CacheState(
             Backend store,
             ResultPolicy policy,
             EvictionRetries evictionRetries,

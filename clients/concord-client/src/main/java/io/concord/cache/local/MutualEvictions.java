@@ -10,25 +10,30 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * The puts of one cache that may be loads, because the application calls {@code get} and {@code put} itself. Each gets a digest, so
- * that other instances keep an equal value. If the instances evict each other all the same, the log says why. Thread-safe.
+ * Warns if the direct puts of several instances keep evicting each other. Each such put has a digest, so that the other instances keep an
+ * equal value. So the cause is that the values differ, or cannot be compared. Thread-safe.
  */
-final class DirectPuts {
+final class MutualEvictions {
     private static final int KEYS_MAX = 256;
     private static final int LOSSES_MAX = 10;
     private static final long WATCHED_NANOS = TimeUnit.MINUTES.toNanos(10);
 
     private final ChangedKeys changed;
-    private final Consumer<String> warn;
+    private final Warning warn;
 
     /** A value that is missing after this time may have expired. */
     private final long lifeNanos;
 
     private final Map<Integer, Watched> byName = new HashMap<>();
+
+    /** Logs the warning. */
+    interface Warning {
+        /** @param isByRefresh whether the puts are those of refreshes, and not those after misses */
+        void log(boolean isByRefresh, String reason);
+    }
 
     /** One key since this instance has last evicted it. */
     private static final class Watched {
@@ -36,11 +41,15 @@ final class DirectPuts {
         long digest;
         boolean isStored;
         boolean wasChanged;
+        boolean isRefreshing;
+
+        /** A stamp that includes the last put, if a change had overtaken that put; otherwise 0. */
+        long overtakenStamp;
+
         int losses;
     }
 
-    /** @param warn gets the reason why the instances evict each other */
-    DirectPuts(ExpiryRules expiry, ChangedKeys changed, Consumer<String> warn) {
+    MutualEvictions(ExpiryRules expiry, ChangedKeys changed, Warning warn) {
         this.changed = changed;
         this.warn = warn;
         this.lifeNanos = Stream.of(expiry.timeToLive(), expiry.timeToIdle())
@@ -70,17 +79,36 @@ final class DirectPuts {
         var other = isRelayed
                 ? "the instances put different values: by a timestamp, by the order of a list, or because callers change the object"
                 : "its evictions need the log";
-        warn.accept(
+        warn.log(
+                isRefreshing(key),
                 key.isExact()
                         ? ValueDigest.ofAll(value).obstacle().orElse(other)
                         : "keys of the class " + key.key().getClass().getName() + " cannot be compared");
     }
 
-    /** A value with a digest counts as lost only if a put has removed it. */
+    /** Notes that the next put of the key is that of a refresh. */
+    synchronized void refreshing(LocalKeys.Named key) {
+        var watched = byName.get(key.name().fingerprint());
+        if (watched != null) {
+            watched.isRefreshing = true;
+        }
+    }
+
+    private synchronized boolean isRefreshing(LocalKeys.Named key) {
+        var watched = byName.get(key.name().fingerprint());
+        return watched != null && watched.isRefreshing;
+    }
+
+    /**
+     * A value with a digest counts as lost only if a put has removed it. An overtaken put counts only if another change has followed it,
+     * because the puts of one instance can overtake each other, too.
+     */
     private synchronized boolean isLostOften(LocalKeys.Named key, boolean isRelayed, long nowNanos) {
         int name = key.name().fingerprint();
         var watched = byName.get(name);
-        if (watched == null || !watched.isStored) {
+        if (watched == null
+                || !(watched.isStored
+                        || (watched.overtakenStamp != 0 && changed.isChangedSince(name, watched.overtakenStamp)))) {
             return false;
         }
         boolean mayBeByPut = !isRelayed
@@ -88,11 +116,21 @@ final class DirectPuts {
                 || watched.wasChanged
                 || changed.hasOtherPut(name, watched.digest);
         watched.isStored = false;
+        watched.overtakenStamp = 0;
         watched.losses = mayBeByPut && nowNanos - watched.storedNanos < lifeNanos ? watched.losses + 1 : 0;
         return watched.losses > 0 && watched.losses % LOSSES_MAX == 0;
     }
 
-    synchronized void stored(LocalKeys.Named key, long digest, long nowNanos) {
+    void stored(LocalKeys.Named key, long digest, long nowNanos) {
+        ended(key, digest, 0, nowNanos);
+    }
+
+    /** Notes a put that has only evicted its key. The stamp includes that eviction. */
+    void overtaken(LocalKeys.Named key, long digest, long stamp, long nowNanos) {
+        ended(key, digest, stamp, nowNanos);
+    }
+
+    private synchronized void ended(LocalKeys.Named key, long digest, long overtakenStamp, long nowNanos) {
         int name = key.name().fingerprint();
         if (byName.size() >= KEYS_MAX && !byName.containsKey(name)) {
             byName.values().removeIf(watched -> nowNanos - watched.storedNanos > WATCHED_NANOS);
@@ -100,7 +138,9 @@ final class DirectPuts {
         var watched =
                 byName.size() < KEYS_MAX ? byName.computeIfAbsent(name, first -> new Watched()) : byName.get(name);
         if (watched != null) {
-            watched.isStored = true;
+            watched.isStored = overtakenStamp == 0;
+            watched.overtakenStamp = overtakenStamp;
+            watched.isRefreshing = false;
             watched.wasChanged = false;
             watched.digest = digest;
             watched.storedNanos = nowNanos;

@@ -1,0 +1,78 @@
+package io.concord.cache;
+
+import io.concord.cache.internal.EngineCache;
+import io.concord.cache.internal.Refresh;
+import io.concord.cache.store.RefreshClaim;
+import io.concord.cache.store.Stages;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** One refresh from its claim to its end. Its value is stored like that of any load, in the transaction of the caller that has claimed it. */
+final class RunningRefresh implements Refresh {
+    private final RefreshClaim claim;
+    private final EngineCache cache;
+    private final Supplier<@Nullable Object> keyAtClaim;
+    private final long beganNanos = System.nanoTime();
+
+    /** @param cache a view whose context is the same on any thread */
+    RunningRefresh(RefreshClaim claim, EngineCache cache, Object key) {
+        this.claim = claim;
+        this.cache = cache;
+        this.keyAtClaim = cache.snapshotKey(key);
+    }
+
+    /** Loads on this thread, as after a miss. */
+    Object run(Supplier<Object> loader) {
+        Object loaded;
+        try {
+            loaded = loader.get();
+        } catch (Throwable e) {
+            postpone();
+            throw e;
+        }
+        store(loaded);
+        return loaded;
+    }
+
+    CompletionStage<Object> run(Supplier<CompletionStage<Object>> loader, Executor executor) {
+        return Stages.DONE.thenComposeAsync(now -> loader.get(), executor).whenComplete((loaded, failure) -> {
+            if (failure == null) {
+                store(loaded);
+            } else {
+                postpone();
+            }
+        });
+    }
+
+    @Override
+    public Object value() {
+        return claim.value();
+    }
+
+    @Override
+    public void store(@Nullable Object loaded) {
+        cache.countLoad(beganNanos);
+        var key = keyAtClaim.get();
+        if (key != null && loaded != null) {
+            cache.fill(key, loaded, claim.stamp());
+        }
+        succeed();
+    }
+
+    @Override
+    public void succeed() {
+        claim.succeed();
+    }
+
+    @Override
+    public void postpone() {
+        claim.postpone();
+    }
+
+    @Override
+    public void cancel() {
+        claim.cancel();
+    }
+}
