@@ -826,6 +826,7 @@
         <module>deploy</module>
         <module>it-tests</module>
         <module>it-tests/jcache-tck</module>
+        <module>it-tests/adapter-contract</module>
         <module>benchmarks</module>
       </modules>
     </profile>

@@ -1,0 +1,203 @@
+package io.concord.contract;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The rules for an adapter whose application loads with {@code get} and {@code put}. */
+// Justification: some resources of the tests only mark a span of time.
+@SuppressWarnings("try")
+abstract class DirectPutContract extends AdapterContract<DirectPutCache> {
+    private static Set<String> longKeys(int thread, int count) {
+        return IntStream.range(0, count)
+                .mapToObj(number -> longKey(thread, number))
+                .collect(Collectors.toSet());
+    }
+
+    @Test
+    final void a_thread_that_has_missed_and_then_hit_a_key_loses_no_put() {
+        var cache = start();
+        try (var threads = new Threads(2)) {
+            threads.run(0, () -> assertThat(cache.get(KEY)).isNull());
+            threads.run(1, () -> cache.put(KEY, "first"));
+
+            threads.run(0, () -> {
+                assertThat(cache.get(KEY)).isEqualTo("first");
+                cache.put(KEY, "second");
+            });
+        }
+
+        assertThat(cache.get(KEY)).isEqualTo("second");
+    }
+
+    @Test
+    final void a_second_read_before_the_put_does_not_let_a_slow_load_undo_an_eviction() {
+        var reader = start();
+        var writer = start();
+        assertThat(reader.get(KEY)).isNull();
+        var loaded = table.load(KEY);
+        table.change(KEY);
+        writer.evict(KEY);
+
+        assertThat(reader.get(KEY)).isNull();
+        reader.put(KEY, loaded);
+
+        assertThat(reader.get(KEY)).isNull();
+    }
+
+    @Test
+    final void ten_minutes_after_its_miss_a_put_is_a_change() {
+        var cache = start();
+        var other = start();
+        assertThat(cache.get(KEY)).isNull();
+        other.evict(KEY);
+        store.advance(Duration.ofSeconds(601));
+
+        cache.put(KEY, "new");
+
+        assertThat(cache.get(KEY)).isEqualTo("new");
+    }
+
+    @Test
+    final void under_steady_traffic_bulk_loads_stop() {
+        var cache = start();
+        var keys = Set.of("tea", "coffee", "milk");
+        table.loadAs(row -> List.of(row, System.nanoTime()));
+
+        try (var traffic = new Traffic(thread -> {
+            var found = cache.getAll(keys);
+            if (found.size() < keys.size()) {
+                Threads.work(Traffic.LOAD_TIME);
+                keys.stream().filter(key -> !found.contains(key)).forEach(key -> cache.put(key, table.load(key)));
+            }
+        })) {
+            traffic.awaitEndOfLoads(table);
+        }
+    }
+
+    @Test
+    final void loads_stop_although_other_threads_only_look_for_the_key() {
+        var cache = start();
+        table.loadAs(Unequal.WITH_TIME);
+
+        try (var traffic = new Traffic(thread -> {
+            if (thread % 4 != 0) {
+                cache.read(KEY);
+            } else if (cache.get(KEY) == null) {
+                Threads.work(Traffic.LOAD_TIME);
+            }
+        })) {
+            traffic.awaitEndOfLoads(table);
+        }
+    }
+
+    @Test
+    final void under_steady_traffic_two_instances_stop_loading_equal_values() {
+        var caches = List.of(start(), start());
+        table.loadAs(row -> {
+            Threads.work(Traffic.LOAD_TIME);
+            return row;
+        });
+
+        try (var traffic = new Traffic(thread -> caches.get(thread % 2).read(KEY))) {
+            traffic.awaitEndOfLoads(table);
+        }
+
+        assertThat(warnings.about(CACHE)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"WITH_TIME, the instances put different values", "WITH_LOCK, ReentrantLock"})
+    final void instances_that_evict_each_other_name_the_cause_and_the_remedy(Unequal values, String cause) {
+        var caches = List.of(start(), start());
+        table.loadAs(values);
+
+        try (var traffic = new Traffic(thread -> caches.get(thread % 2).read(KEY))) {
+            await().atMost(Duration.ofSeconds(15))
+                    .until(() -> !warnings.about(CACHE).isEmpty());
+        }
+
+        assertThat(warnings.about(CACHE)).allSatisfy(line -> assertThat(line).contains(cause, "put-after-miss=load"));
+    }
+
+    @Test
+    final void with_the_remedy_two_instances_stop_loading_unequal_values() {
+        var caches = List.of(start("put-after-miss=load"), start("put-after-miss=load"));
+        table.loadAs(Unequal.WITH_TIME);
+
+        try (var traffic = new Traffic(thread -> caches.get(thread % 2).read(KEY))) {
+            traffic.awaitEndOfLoads(table);
+        }
+
+        assertThat(warnings.about(CACHE)).isEmpty();
+    }
+
+    @Test
+    final void counting_with_get_and_put_causes_one_warning() {
+        var cache = start();
+
+        for (int attempt = 0; attempt < 6; attempt++) {
+            cache.put(KEY, cache.get(KEY) instanceof Integer count ? count + 1 : 1);
+        }
+
+        assertThat(cache.get(KEY)).isEqualTo(6);
+        assertThat(warnings.about(CACHE)).singleElement().asString().contains("each instance has its own counter");
+    }
+
+    @Test
+    final void after_more_misses_than_a_cache_remembers_a_slow_load_undoes_no_eviction() {
+        var reader = start();
+        var writer = start();
+        assertThat(reader.get(KEY)).isNull();
+        var loaded = table.load(KEY);
+        table.change(KEY);
+        writer.evict(KEY);
+        longKeys(0, 5_000).forEach(reader::get);
+
+        reader.put(KEY, loaded);
+
+        assertThat(reader.get(KEY)).isNull();
+    }
+
+    @Test
+    final void after_more_misses_than_a_cache_remembers_no_put_is_lost() {
+        var cache = start();
+        assertThat(cache.get(KEY)).isNull();
+        longKeys(0, 5_000).forEach(cache::get);
+
+        cache.put(KEY, "first");
+        cache.put(KEY, "second");
+        cache.evict("coffee");
+        cache.put("coffee", "third");
+
+        assertThat(cache.get(KEY)).isEqualTo("second");
+        assertThat(cache.get("coffee")).isEqualTo("third");
+    }
+
+    @Test
+    @Tag("wide")
+    final void an_empty_cache_keeps_little_of_the_misses_of_200_threads() {
+        var cache = start("max-entries=100");
+        try (var threads = new Threads(200)) {
+            threads.startAll(thread -> cache.get(KEY)).join();
+            long before = usedHeap();
+
+            threads.startAll(thread -> {
+                        longKeys(thread, 300).forEach(cache::get);
+                        cache.getAll(longKeys(-thread, 300));
+                    })
+                    .join();
+
+            assertThat(usedHeap() - before).isLessThan(RETAINED_BYTES_MAX);
+        }
+    }
+}

@@ -1,0 +1,54 @@
+package io.concord.contract;
+
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Keeps an adapter from getting its own copy of a rule of the engine. */
+@Tag("wide")
+class OneOwnerTest {
+    private static final String INTERNAL = "io.concord.cache.internal.";
+    private static final JavaClasses CODE = new ClassFileImporter()
+            .withImportOption(new ImportOption.DoNotIncludeTests())
+            .importPackages(
+                    "io.concord.cache",
+                    "io.concord.jcache",
+                    "io.concord.spring",
+                    "io.concord.cdi",
+                    "io.concord.caffeine");
+
+    @Test
+    void one_class_decides_on_failures() {
+        classes()
+                .that()
+                .implement(INTERNAL + "Availability$Policy")
+                .should()
+                .beAssignableTo(INTERNAL + "FailurePolicy")
+                .check(CODE);
+    }
+
+    @Test
+    void only_the_engine_keeps_the_misses_of_threads() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackage("io.concord.cache..")
+                .should()
+                .callConstructor(INTERNAL + "DirectMisses", "java.util.function.LongSupplier")
+                .check(CODE);
+    }
+
+    /** An adapter could find a further interface only by a cast, which a decorator breaks. */
+    @Test
+    void the_engine_offers_each_ability_through_one_interface() {
+        assertThat(CODE.get("io.concord.cache.CacheFacade").getRawInterfaces())
+                .extracting(JavaClass::getName)
+                .containsExactly(INTERNAL + "EngineCache");
+    }
+}
