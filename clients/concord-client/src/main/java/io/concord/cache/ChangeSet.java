@@ -4,6 +4,7 @@ import io.concord.cache.CacheChange.AfterRollback;
 import io.concord.cache.internal.ChangedCaches;
 import io.concord.cache.store.Backend.EntrySlot;
 import io.concord.cache.store.Backend.Held;
+import io.concord.cache.store.PrivateChanges;
 import io.concord.cache.store.Relay;
 import io.concord.cache.store.Retention;
 import io.concord.cache.store.Scope;
@@ -21,7 +22,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -35,10 +35,6 @@ public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches 
     private static final int TARGETS_MAX = 100_000;
 
     private static final int PRIVATE_LOADS_MAX = 1_000;
-
-    /** The sets that must see their transaction's reads. While there are none, a hit need not look for its transaction. */
-    // Justification: static, because a set can have the caches of several managers.
-    private static final AtomicInteger WITH_PRIVATE_STATE = new AtomicInteger();
 
     private final Map<Target, CacheChange> changes = new LinkedHashMap<>();
 
@@ -98,10 +94,6 @@ public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches 
 
     static ChangeSet of(CacheTransaction transaction) {
         return (ChangeSet) transaction.open().changes(ChangeSet::new);
-    }
-
-    static boolean anyHasPrivateState() {
-        return WITH_PRIVATE_STATE.get() != 0;
     }
 
     /** Looks into the transaction, and into the one around it. */
@@ -249,7 +241,7 @@ public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches 
     private void notePrivateState() {
         if (!hasPrivateState) {
             hasPrivateState = true;
-            WITH_PRIVATE_STATE.incrementAndGet();
+            PrivateChanges.begin();
         }
     }
 
@@ -259,7 +251,7 @@ public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches 
         privatelyChanged.clear();
         if (hasPrivateState) {
             hasPrivateState = false;
-            WITH_PRIVATE_STATE.decrementAndGet();
+            PrivateChanges.end();
         }
     }
 

@@ -8,6 +8,7 @@ import io.concord.cache.store.Backend.Held;
 import io.concord.cache.store.Backend.LoadOwner;
 import io.concord.cache.store.Backend.Put;
 import io.concord.cache.store.Backend.ReadResult;
+import io.concord.cache.store.PrivateChanges;
 import io.concord.cache.store.Retention;
 import io.concord.cache.store.Scope;
 import io.concord.cache.store.Stages;
@@ -59,7 +60,7 @@ public record TransactionalCall(
     }
 
     private static @Nullable CacheTransaction transactionOfRead(CallContext call) {
-        return ChangeSet.anyHasPrivateState() ? call.transaction() : null;
+        return PrivateChanges.exist() ? call.transaction() : null;
     }
 
     ChangeSet.Own ownState(EntrySlot slot) {

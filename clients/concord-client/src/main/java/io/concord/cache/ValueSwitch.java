@@ -39,8 +39,7 @@ final class ValueSwitch {
 
     /** A cluster that is too old grants no lease, so this finds nothing while the values are shared. */
     @Nullable LocalHits localHits() {
-        var values = local;
-        return values == null ? null : key -> ChangeSet.anyHasPrivateState() ? null : values.findHit(key);
+        return local;
     }
 
     Optional<LocalState> localState() {

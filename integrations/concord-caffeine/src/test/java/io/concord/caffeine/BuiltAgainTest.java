@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.LoadingCache;
-import com.github.benmanes.caffeine.cache.RemovalCause;
+
 import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.List;
@@ -30,7 +30,7 @@ class BuiltAgainTest {
                 .newBuilder(name)
                 .maximumSize(size)
                 .executor(Runnable::run)
-                .removalListener((Integer key, String value, RemovalCause cause) -> events.add(label + " got " + value))
+                .removalListener((key, value, cause) -> events.add(label + " got " + value))
                 .build(key -> label + " " + key));
     }
 

@@ -72,7 +72,7 @@ public final class DirectCalls implements LocalHits {
         return get(key, true, read);
     }
 
-    /** @param mayWait false on a thread that must not block */
+    /** Like {@link #get(Object, Supplier)}, with a choice for threads that must not block. */
     public @Nullable Object get(Object key, boolean mayWait, Supplier<@Nullable Object> read) {
         if (mayWait) {
             awaitTurn(List.of(key));

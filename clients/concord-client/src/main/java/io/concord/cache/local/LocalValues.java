@@ -1,5 +1,6 @@
 package io.concord.cache.local;
 
+import io.concord.cache.internal.LocalHits;
 import io.concord.cache.local.values.LeasedValues;
 import io.concord.cache.local.values.LocalEntry;
 import io.concord.cache.local.values.LocalMap;
@@ -8,6 +9,7 @@ import io.concord.cache.store.Backend.EntrySlot;
 import io.concord.cache.store.Backend.FillResult;
 import io.concord.cache.store.Caller;
 import io.concord.cache.store.OwnWrites;
+import io.concord.cache.store.PrivateChanges;
 import io.concord.cache.store.Scope;
 import io.concord.cache.store.ValueStore;
 import io.concord.core.model.Key;
@@ -24,7 +26,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The values of a cache with {@code values=local}: the application's own objects, which only this instance has. */
-public final class LocalValues implements ValueStore {
+public final class LocalValues implements ValueStore, LocalHits {
     private final LocalBackend entries;
     private final LeasedValues cache;
     private final LocalMap map;
@@ -68,9 +70,9 @@ public final class LocalValues implements ValueStore {
         return find(key, ifAbsent, Long.MAX_VALUE);
     }
 
-    /** See {@link io.concord.cache.internal.LocalHits#find}. */
-    public @Nullable Object findHit(Object key) {
-        return find(key, null, refreshNanos);
+    @Override
+    public @Nullable Object find(Object key) {
+        return PrivateChanges.exist() ? null : find(key, null, refreshNanos);
     }
 
     private @Nullable Object find(Object key, @Nullable Object ifAbsent, long refreshAfterNanos) {
@@ -81,9 +83,7 @@ public final class LocalValues implements ValueStore {
         boolean applied = writes.isApplied();
         var stored = hasPrefix ? entries.cluster.stored(key) : key;
         var entry = map.get(stored, now);
-        if (entry == null && entries.replacements.haveBegun()) {
-            entry = findAfterPut(key, stored);
-        }
+        entry = entry != null ? entry : findAfterPut(key, stored);
         if (entry == null) {
             return applied ? ifAbsent : null;
         }
@@ -97,6 +97,9 @@ public final class LocalValues implements ValueStore {
     }
 
     private @Nullable LocalEntry findAfterPut(Object key, Object storedKey) {
+        if (!entries.replacements.haveBegun()) {
+            return null;
+        }
         return entries.replacements.during(key, () -> {
             // The wait can outlast the lease.
             long now = connection.nanoTime();

@@ -31,7 +31,7 @@ final class MutualEvictions {
 
     /** Logs the warning. */
     interface Warning {
-        /** @param isByRefresh whether the puts are those of refreshes, and not those after misses */
+        /** Gets whether the puts are those of refreshes, and not those after misses. */
         void log(boolean isByRefresh, String reason);
     }
 
