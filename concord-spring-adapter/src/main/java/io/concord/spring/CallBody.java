@@ -19,6 +19,9 @@ final class CallBody {
     /** See {@link MethodChanges.Call#redirect}. */
     @Nullable Consumer<MethodChanges.Change> receiver;
 
+    /** A failure that the call throws even if the error handler has accepted it. */
+    @Nullable RuntimeException stopsCommit;
+
     boolean hasBegun;
 
     private OptionalLong beganNanos = OptionalLong.empty();

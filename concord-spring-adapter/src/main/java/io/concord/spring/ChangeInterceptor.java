@@ -169,6 +169,15 @@ final class ChangeInterceptor extends CacheInterceptor {
         }
 
         @Override
+        public @Nullable Object keyWithResult(Object result) {
+            try {
+                return isClear() ? null : generateKey(result);
+            } catch (RuntimeException reportedBySpringLater) {
+                return null;
+            }
+        }
+
+        @Override
         public void make(Result result, Consumer<RuntimeException> failed) {
             var change = getOperation() instanceof CachePutOperation ? put(result) : eviction(result);
             for (var cache : getCaches()) {

@@ -13,7 +13,11 @@ final class CommitListeners {
     private static final ThreadLocal<@Nullable CommitListeners> INNERMOST = new ThreadLocal<>();
 
     interface Listener {
-        void begun();
+        /** Gets whether no other call with changes runs within this one. */
+        void begun(boolean isInnermost);
+
+        /** Gets a transaction that has tried to commit, and has failed with an unknown outcome. */
+        void inDoubt(CacheTransaction transaction);
 
         /** Plans changes. Returns the wait for their announcement, so that they can share that of the transaction. */
         Runnable beforeCommit();
@@ -38,8 +42,14 @@ final class CommitListeners {
 
     static void begun() {
         var innermost = INNERMOST.get();
-        if (innermost != null) {
-            innermost.listener.begun();
+        for (var each = innermost; each != null; each = each.outer) {
+            each.listener.begun(each.equals(innermost));
+        }
+    }
+
+    static void inDoubt(CacheTransaction transaction) {
+        for (var each = INNERMOST.get(); each != null; each = each.outer) {
+            each.listener.inDoubt(transaction);
         }
     }
 

@@ -33,6 +33,7 @@ final class CommittedWrites extends TransactionAwareCacheDecorator {
         return transaction != null
                 && !transaction.isEnding()
                 && Transactions.isManagedBySpring()
+                && !CallTransaction.isInListener()
                 && (call == null || call.run().receiver == null);
     }
 

@@ -259,7 +259,10 @@ public class ConcordCacheManager extends AbstractTransactionSupportingCacheManag
      */
     public void evictTag(String tag) {
         var transaction = DatabaseWork.transaction();
-        if (transaction != null && isTransactionAware() && Transactions.isManagedBySpring()) {
+        if (transaction != null
+                && isTransactionAware()
+                && Transactions.isManagedBySpring()
+                && !CallTransaction.isInListener()) {
             evictAtEnd(transaction, tag, false);
         } else {
             invalidateTag(tag);

@@ -59,6 +59,15 @@ final class ConnectionRelease {
         }
     }
 
+    /** Like {@link #thenRun}, for any manager. Only the cleanup of JDBC's manager commits, when it restores auto-commit. The step must not throw. */
+    static void afterLastCommit(Object manager, DefaultTransactionStatus status, Runnable step) {
+        if (supports(manager, status) && CLEANUP.get(manager.getClass()).equals(JDBC)) {
+            Jdbc.afterCleanup(status.getTransaction(), step);
+        } else {
+            step.run();
+        }
+    }
+
     /** The last step of the manager's cleanup clears the holder of the connection. */
     private static final class Jdbc {
         static void afterCleanup(Object transaction, Runnable wait) {

@@ -60,7 +60,7 @@ final class DatabaseWork {
     }
 
     static @Nullable CacheTransaction transaction() {
-        return HAS_TRANSACTIONS ? Transactions.current() : null;
+        return HAS_TRANSACTIONS ? CallTransaction.current() : null;
     }
 
     /** See {@link Transactions#await}. The wait must not throw. */
@@ -74,7 +74,17 @@ final class DatabaseWork {
 
     /** Returns whether a change may belong to work that has committed already, so that it must not wait for the thread's transaction. */
     static boolean hasCommittedParts() {
-        return HAS_TRANSACTIONS && Transactions.wasSuspended();
+        return HAS_TRANSACTIONS && CallTransaction.hasCommittedParts();
+    }
+
+    /** See {@link CallTransaction#isInListener}. */
+    static boolean isInListener() {
+        return HAS_TRANSACTIONS && CallTransaction.isInListener();
+    }
+
+    /** See {@link CallTransaction#isCommitting}. */
+    static boolean isCommitting() {
+        return HAS_TRANSACTIONS && CallTransaction.isCommitting();
     }
 
     /** Returns the {@link System#nanoTime} of the oldest data that this thread can read; empty if it reads current data. */
@@ -82,7 +92,7 @@ final class DatabaseWork {
         if (!HAS_TRANSACTIONS) {
             return OptionalLong.empty();
         }
-        var start = Transactions.start();
+        var start = CallTransaction.start();
         var session = HAS_JPA ? EntityManagers.oldest() : null;
         var oldest = session == null ? start : DataAge.older(session.nanos, start);
         if (oldest.isEmpty()) {
@@ -94,7 +104,7 @@ final class DatabaseWork {
     /** Returns null if the thread has no entity manager. */
     static @Nullable DatabaseSession session() {
         var oldest = HAS_JPA ? EntityManagers.oldest() : null;
-        return oldest == null ? null : new DatabaseSession(oldest.attributes(), Transactions.start());
+        return oldest == null ? null : new DatabaseSession(oldest.attributes(), CallTransaction.start());
     }
 
     /** Settles the age of the thread's open work, so that new work is known to begin after now. */

@@ -27,6 +27,10 @@ final class JtaTransactions implements Synchronization {
 
     final CacheTransaction changes = CacheTransaction.collecting(null);
     final long beganNanos = DataAge.ofUnseenStart();
+
+    /** Whether the changes are announced. */
+    volatile boolean isCommitting;
+
     private final Object key;
     private volatile boolean ended;
 
@@ -36,6 +40,10 @@ final class JtaTransactions implements Synchronization {
 
     private JtaTransactions(Object key) {
         this.key = key;
+    }
+
+    static boolean isManager(Object bean) {
+        return bean instanceof JtaTransactionManager;
     }
 
     /** Ignores a bean that is no JTA transaction manager. */
@@ -128,6 +136,7 @@ final class JtaTransactions implements Synchronization {
     public void beforeCompletion() {
         ObservedWait.beforeCommit(changes).run(changes::beforeCommit);
         CommitListeners.announce(changes);
+        isCommitting = true;
     }
 
     @Override
@@ -136,7 +145,8 @@ final class JtaTransactions implements Synchronization {
         JOINED.remove(key);
         var outcome = switch (status) {
             case Status.STATUS_COMMITTED -> Outcome.COMMITTED;
-            case Status.STATUS_ROLLEDBACK -> Outcome.ROLLED_BACK;
+            // The answer to a commit in one phase can get lost.
+            case Status.STATUS_ROLLEDBACK -> isCommitting ? Outcome.UNKNOWN : Outcome.ROLLED_BACK;
             default -> Outcome.UNKNOWN;
         };
         ObservedWait.of(changes)

@@ -26,6 +26,9 @@ interface LateChange {
     /** Returns null for a clear, and if the key needs the result or cannot be computed yet. */
     @Nullable Object keyWithoutResult();
 
+    /** Returns the key that this result would give; null for a clear, and if there is none. */
+    @Nullable Object keyWithResult(Object result);
+
     /** Evaluates the expressions and calls the caches, as Spring would after the body. Continues with the next cache after a failure. */
     void make(Result result, Consumer<RuntimeException> failed);
 

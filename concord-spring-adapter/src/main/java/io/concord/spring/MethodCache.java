@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.ToLongBiFunction;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +43,9 @@ final class MethodCache extends FailurePolicy implements ObservedWait.Source, Da
 
     /** Null without {@code preset=shared}. */
     final @Nullable EngineManager types;
+
+    /** See {@link AfterEnd#warnOfChange}. */
+    final Set<String> warnedMethods = ConcurrentHashMap.newKeySet();
 
     private final String name;
     private final AtomicBoolean hasWarnedOfRollback = new AtomicBoolean();

@@ -159,6 +159,9 @@ class MethodCall implements MethodChanges.Call, CallContext, DatabaseSession.Sou
             if (check != null) {
                 check.afterInterceptor(method(), run());
             }
+            if (run != null && run.stopsCommit != null) {
+                throw run.stopsCommit;
+            }
             return result;
         } catch (Throwable e) {
             endRefreshes(false);

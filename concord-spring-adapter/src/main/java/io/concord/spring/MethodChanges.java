@@ -8,12 +8,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.BeanUtils;
 import org.springframework.cache.interceptor.CacheEvictOperation;
 import org.springframework.cache.interceptor.CacheInterceptor;
 
@@ -233,23 +235,55 @@ final class MethodChanges {
         }
     }
 
-    /** Evicts the values that Spring may change after the transaction. An unknown key costs all local values of its cache. */
+    /** Evicts the local values that Spring may change after the transaction. An unknown key costs all local values of its cache. */
     void evictAhead(CacheTransaction transaction) {
+        forEachExpected((cache, key) -> evictCopies(transaction, cache, key));
+    }
+
+    /** Like {@link #evictAhead}, after a commit that may have happened. It also evicts the known keys of shared values. */
+    void evictInDoubt(CacheTransaction transaction) {
+        forEachExpected((cache, key) -> {
+            if (!cache.results.keepsEntries() && (key != null || cache.results.isLocal())) {
+                cache.evictAtEnd(transaction, key);
+            }
+        });
+    }
+
+    /** The action gets null for an unknown key, and for a clear. */
+    private void forEachExpected(BiConsumer<MethodCache, @Nullable Object> action) {
         if (method.operations.isEmpty()) {
-            repeatInterceptor(change -> evictCopies(transaction, change.cache(), change.key()));
+            repeatInterceptor(change -> action.accept(change.cache(), change.key()));
         } else if (hasUnknownKeys()) {
-            call.caches().forEach(cache -> evictCopies(transaction, cache, null));
+            call.caches().forEach(cache -> action.accept(cache, null));
         } else {
+            var saved = savedArgument();
             for (var change : late()) {
-                var key = change.keyWithoutResult();
-                cachesOf(change).forEach(cache -> evictCopies(transaction, cache, key));
+                var key = saved == null ? change.keyWithoutResult() : change.keyWithResult(saved);
+                cachesOf(change).forEach(cache -> action.accept(cache, key));
             }
         }
     }
 
+    /** A method such as {@code S save(S entity)} returns its argument or a copy, so that argument can stand in for a result that is unknown. */
+    private @Nullable Object savedArgument() {
+        var declared = call.getMethod();
+        return declared.getParameterCount() == 1
+                        && !BeanUtils.isSimpleValueType(declared.getReturnType())
+                        && declared.getGenericParameterTypes()[0].equals(declared.getGenericReturnType())
+                ? call.getArguments()[0]
+                : null;
+    }
+
     /** A commit that throws may have happened. */
     void evictInstead(LateChange.Result result, CacheTransaction transaction) {
-        make(result, change -> evictCopies(transaction, change.cache(), change.key()), failure -> {});
+        make(
+                result,
+                change -> {
+                    if (!change.cache().results.keepsEntries()) {
+                        change.cache().evictAtEnd(transaction, change.key());
+                    }
+                },
+                failure -> {});
     }
 
     private static void evictCopies(CacheTransaction transaction, MethodCache cache, @Nullable Object key) {

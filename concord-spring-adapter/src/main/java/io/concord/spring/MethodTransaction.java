@@ -75,8 +75,10 @@ final class MethodTransaction implements CommitListeners.Listener {
             // Only a reactive transaction begins after its advice has returned.
             return ReactiveMethodTransaction.around(body.proceed(), changes);
         }
-        if (own == null && Transactions.isNewOfAdvice()) {
+        if (own == null && CallTransaction.isNewOfAdvice()) {
             join();
+        } else {
+            CallTransaction.joined();
         }
         isInBody = true;
         hasThrown = true;
@@ -103,11 +105,13 @@ final class MethodTransaction implements CommitListeners.Listener {
 
     /** Recognizes the transaction by its name, because other advice or a second proxy can hide its advice. */
     @Override
-    public void begun() {
+    public void begun(boolean isInnermost) {
+        repeatEarly();
         var name = TransactionSynchronizationManager.getCurrentTransactionName();
         var method = changes.call.getMethod();
         var target = changes.call.getThis();
         if (own == null
+                && isInnermost
                 && !isInBody
                 && name != null
                 && target != null
@@ -118,6 +122,23 @@ final class MethodTransaction implements CommitListeners.Listener {
         }
     }
 
+    /** Any transaction within the body may write the data of an eviction with {@code beforeInvocation}, so each one repeats it. */
+    private void repeatEarly() {
+        if (!changes.early.isEmpty() && !TransactionSynchronizationManager.isCurrentTransactionReadOnly()) {
+            var writing = Transactions.ofThread().changes();
+            changes.early.forEach(done -> done.cache().evictAtEnd(writing, done.key()));
+        }
+    }
+
+    /** Spring changes no cache after the exception of the commit. */
+    @Override
+    public void inDoubt(CacheTransaction transaction) {
+        boolean evictsAtEnd = own != null && own.changes().equals(transaction) && (hasThrown || joinsChangeSet());
+        if (!evictsAtEnd && !changes.isEmptyAfterBody()) {
+            changes.evictInDoubt(transaction);
+        }
+    }
+
     private void join() {
         if (TransactionSynchronizationManager.isCurrentTransactionReadOnly()
                 || changes.call.caches().isEmpty()) {
@@ -125,7 +146,7 @@ final class MethodTransaction implements CommitListeners.Listener {
         }
         var joined = Transactions.ofThread();
         own = joined;
-        changes.early.forEach(done -> done.cache().evictAtEnd(joined.changes(), done.key()));
+        repeatEarly();
         joined.atEnd(outcome -> {
             own = null;
             changes.isRolledBack = outcome == Outcome.ROLLED_BACK;
@@ -204,7 +225,7 @@ final class MethodTransaction implements CommitListeners.Listener {
             changes.make(known, change -> add(ending.changes(), change), failures::add);
         } else if (ending.changes().size() > 0 || ending.hasApplicationCallbacks()) {
             changes.call.redirect(
-                    null, () -> Transactions.withNewCallbacks(() -> changes.make(known, null, failures::add)));
+                    null, () -> CallTransaction.withNewCallbacks(() -> changes.make(known, null, failures::add)));
         }
     }
 

@@ -64,7 +64,7 @@ record TransactionStarts(
         if (failure != null) {
             ended(transaction);
         } else if (beforeBegin != null && transaction.isNewTransaction()) {
-            Transactions.begun();
+            Transactions.begun(manager, transaction);
         }
     }
 
@@ -92,7 +92,7 @@ record TransactionStarts(
         if (beforeBegin == null) {
             REACTIVE.remove(transaction);
         } else {
-            EvictionWaits.afterEnd();
+            Transactions.afterCallbacks(manager, transaction);
         }
     }
 }

@@ -7,18 +7,13 @@ import io.concord.jcache.api.DataAge;
 import io.concord.spring.internal.Rollbacks;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.ConfigurableTransactionManager;
-import org.springframework.transaction.NoTransactionException;
 import org.springframework.transaction.TransactionExecution;
-import org.springframework.transaction.interceptor.TransactionAspectSupport;
 import org.springframework.transaction.support.DefaultTransactionStatus;
-import org.springframework.transaction.support.ResourceHolderSupport;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ClassUtils;
@@ -33,27 +28,38 @@ final class Transactions implements TransactionSynchronization, ApplicationCallb
     static final boolean HAS_JTA =
             ClassUtils.isPresent("jakarta.transaction.Synchronization", Transactions.class.getClassLoader());
 
-    private static final ThreadLocal<Transactions> CURRENT = new ThreadLocal<>();
+    static final ThreadLocal<Transactions> CURRENT = new ThreadLocal<>();
 
-    private static final ThreadLocal<Transactions> SUSPENDED = new ThreadLocal<>();
+    /** The newest transaction that may still have its resources, even if it is suspended or has ended. */
+    private static final ThreadLocal<@Nullable Transactions> NEWEST = new ThreadLocal<>();
 
-    /** When the thread last began or suspended a transaction. */
-    private static final ThreadLocal<Long> SWITCHED = new ThreadLocal<>();
+    /** When the thread last began a transaction, or returned to one after other work. */
+    static final ThreadLocal<Long> SWITCHED = new ThreadLocal<>();
 
     private final long beganNanos;
     final EvictionWaits waits = new EvictionWaits();
 
     /** The transaction of another manager, whose connection stays in use during this one. */
-    private @Nullable Transactions around;
+    @Nullable Transactions around;
 
-    private List<Object> resourcesAtSuspension = List.of();
+    /** The transaction that was the {@link #NEWEST} before this one. */
+    private @Nullable Transactions older;
+
+    /** The connection or entity manager of this transaction. Without such a one, any other resource that it has bound. */
+    private List<Object> resources = List.of();
+
+    /** Null if the manager reports neither the start nor the end. */
+    private @Nullable TransactionExecution execution;
+
+    /** Null until the database has committed or rolled back, and if the manager does not report the last callback. */
+    @Nullable AfterEnd afterEnd;
 
     /** Without an actual transaction, each statement commits by itself. */
     private final boolean atomic = TransactionSynchronizationManager.isActualTransactionActive();
 
     private final boolean readOnly = TransactionSynchronizationManager.isCurrentTransactionReadOnly();
 
-    private @Nullable CacheTransaction changes;
+    @Nullable CacheTransaction changes;
 
     /** Gets the changes of the first reported commit, unless {@link JtaTransactions} does. */
     private @Nullable CacheTransaction repeated;
@@ -61,8 +67,16 @@ final class Transactions implements TransactionSynchronization, ApplicationCallb
     /** Belongs to the method that has begun the transaction. */
     private @Nullable Consumer<Outcome> lastStep;
 
-    private volatile boolean commitReported;
-    private boolean isReported;
+    volatile boolean commitReported;
+    boolean isReported;
+    private boolean hasNoResources;
+    private boolean hasLeft;
+
+    /** Whether the resources have stayed bound during the present suspension. */
+    private boolean isContinued;
+
+    boolean isCommitting;
+    private boolean hasTriedCommit;
     private boolean completing;
     private boolean partlyRolledBack;
     private boolean isSending;
@@ -72,29 +86,48 @@ final class Transactions implements TransactionSynchronization, ApplicationCallb
     }
 
     /** Notes that a transaction has just begun on this thread. */
-    static void begun() {
-        if (isManagedBySpring()) {
-            long now = System.nanoTime();
-            SWITCHED.set(now);
-            var suspended = SUSPENDED.get();
-            if (suspended != null && resources().anyMatch(suspended.resourcesAtSuspension::contains)) {
-                register(suspended.beganNanos).around = suspended;
-            } else {
-                register(now).isReported = true;
-            }
-            CommitListeners.begun();
+    static void begun(ConfigurableTransactionManager manager, TransactionExecution transaction) {
+        var bound = bound();
+        boolean hasNoResources = unowned().isEmpty() && !(HAS_JTA && JtaTransactions.isManager(manager));
+        if (!isManagedBySpring() || (bound != null && bound.hasDatabase() && hasNoResources)) {
+            return;
         }
+        long now = System.nanoTime();
+        SWITCHED.set(now);
+        var begun = register(bound == null ? now : bound.startOfCalls());
+        begun.around = bound;
+        begun.isReported = bound == null;
+        begun.execution = transaction;
+        begun.hasNoResources = hasNoResources;
+        begun.separateLoads();
+        CommitListeners.begun();
     }
 
-    /** Returns whether the thread's innermost transaction advice has begun the thread's transaction. */
-    static boolean isNewOfAdvice() {
-        try {
-            return TransactionAspectSupport.currentTransactionStatus() instanceof DefaultTransactionStatus status
-                    && status.isNewTransaction()
-                    && status.isNewSynchronization();
-        } catch (NoTransactionException e) {
-            return false;
+    /** Returns the newest transaction whose resources are bound to this thread. */
+    static @Nullable Transactions bound() {
+        for (var each = NEWEST.get(); each != null; each = each.older) {
+            if (BoundResources.containAny(each.resources)) {
+                each.isContinued = true;
+                return each;
+            }
+            if (each.afterEnd != null && BoundResources.areReleased(each.resources)) {
+                // After some failures, Spring does not tell the manager's listeners of the end.
+                each.leave();
+            }
         }
+        return null;
+    }
+
+    /** Returns the bound resources that belong to no known transaction. Those of a database hide all others. */
+    private static List<Object> unowned() {
+        var all = BoundResources.all();
+        for (var each = NEWEST.get(); each != null; each = each.older) {
+            all.removeAll(each.resources);
+        }
+        if (all.size() > 1 && all.stream().anyMatch(BoundResources::isOfDatabase)) {
+            all.removeIf(resource -> !BoundResources.isOfDatabase(resource));
+        }
+        return all;
     }
 
     /** Runs a step after the commit or rollback, and after all other work of the end. Its changes join the last batch. */
@@ -110,15 +143,6 @@ final class Transactions implements TransactionSynchronization, ApplicationCallb
                         && ApplicationCallbacks.anyIn(TransactionSynchronizationManager.getSynchronizations()));
     }
 
-    /** Runs a step after a commit, and reports the commit to the callbacks that it registers. Spring would skip them. */
-    static void withNewCallbacks(Runnable step) {
-        var known = Set.copyOf(TransactionSynchronizationManager.getSynchronizations());
-        step.run();
-        TransactionSynchronizationManager.getSynchronizations().stream()
-                .filter(each -> !known.contains(each))
-                .forEach(TransactionSynchronization::afterCommit);
-    }
-
     /** Notes that the database commits or rolls back the thread's transaction now. */
     static void beforeEnd(ConfigurableTransactionManager manager, TransactionExecution transaction, boolean commits) {
         var current = CURRENT.get();
@@ -126,6 +150,7 @@ final class Transactions implements TransactionSynchronization, ApplicationCallb
                 && transaction instanceof DefaultTransactionStatus status
                 && status.isNewTransaction()
                 && status.isNewSynchronization()) {
+            current.hasTriedCommit |= commits;
             current.waits.beforeEnd(manager, status, commits);
             if (!commits
                     && current.isReported
@@ -133,6 +158,45 @@ final class Transactions implements TransactionSynchronization, ApplicationCallb
                     && current.changes.changes() instanceof ChangedCaches changed) {
                 Rollbacks.ifNothingWritten(changed::keepLoads);
             }
+        }
+    }
+
+    /** Notes that the synchronizations of a transaction have run. The manager releases its connection next. */
+    static void afterCallbacks(ConfigurableTransactionManager manager, TransactionExecution transaction) {
+        var ended = NEWEST.get();
+        while (ended != null && !transaction.equals(ended.execution)) {
+            ended = ended.older;
+        }
+        EvictionWaits.afterEnd();
+        if (ended == null) {
+            return;
+        }
+        boolean isUsed = (ended.afterEnd != null && ended.afterEnd.isUsed()) || ended.waits.hasApplicationListeners();
+        if (isUsed && transaction instanceof DefaultTransactionStatus status) {
+            ConnectionRelease.afterLastCommit(manager, status, ended::leave);
+        } else {
+            ended.leave();
+        }
+    }
+
+    private void leave() {
+        hasLeft = true;
+        resources = List.of();
+        var newest = NEWEST.get();
+        while (newest != null && newest.hasLeft) {
+            newest = newest.older;
+        }
+        NEWEST.set(newest);
+        if (afterEnd != null) {
+            afterEnd.end();
+        }
+        separateLoads();
+    }
+
+    /** The transaction around this one keeps the loads of both that are too old for other callers. But each has its own snapshot. */
+    private void separateLoads() {
+        if (around != null && around.changesOfCalls().changes() instanceof ChangedCaches changed) {
+            changed.forgetPrivateLoads();
         }
     }
 
@@ -149,26 +213,39 @@ final class Transactions implements TransactionSynchronization, ApplicationCallb
         }
     }
 
-    private static Stream<Object> resources() {
-        return TransactionSynchronizationManager.getResourceMap().values().stream()
-                .filter(bound ->
-                        bound instanceof ResourceHolderSupport holder && holder.isSynchronizedWithTransaction());
+    private boolean hasDatabase() {
+        return resources.stream().anyMatch(BoundResources::isOfDatabase);
     }
 
-    /** Returns whether work outside of the thread's transaction may have committed since it began, as with {@code REQUIRES_NEW}. */
-    static boolean wasSuspended() {
-        var start = start();
-        var switched = SWITCHED.get();
-        return start.isPresent() && switched != null && switched - start.getAsLong() > 0;
+    /** Without synchronizations, Spring binds no connection, so auto-commit cannot be seen. */
+    boolean mayHaveAutoCommit() {
+        return (hasNoResources || !resources.isEmpty())
+                && !hasDatabase()
+                && (!isManagedBySpring() || BoundResources.haveAutoCommit());
+    }
+
+    /** A manager without resources, as Spring Batch has it, leaves each statement to the connection. */
+    boolean isOnlyAutoCommit() {
+        return hasNoResources && BoundResources.haveOnlyAutoCommit();
+    }
+
+    boolean isAfterEnd() {
+        return afterEnd != null && BoundResources.containAny(resources);
     }
 
     private static Transactions register(long beganNanos) {
         var begun = new Transactions(beganNanos);
+        if (begun.atomic) {
+            begun.resources = unowned();
+            begun.older = NEWEST.get();
+            NEWEST.set(begun);
+        }
         CURRENT.set(begun);
         TransactionSynchronizationManager.registerSynchronization(begun);
         return begun;
     }
 
+    /** Call it only while the thread {@link #isManagedBySpring}. */
     static Transactions ofThread() {
         var current = CURRENT.get();
         // After a commit within a JTA transaction, the thread's next method can come before the last callback.
@@ -179,6 +256,18 @@ final class Transactions implements TransactionSynchronization, ApplicationCallb
         if (current != null && isKnown) {
             return current;
         }
+        var bound = bound();
+        if (bound != null) {
+            // Spring gives a method that joins a suspended or ended transaction new synchronizations, and reports a
+            // commit to them.
+            if (bound.hasDatabase() && unowned().stream().noneMatch(BoundResources::isOfDatabase)) {
+                return bound;
+            }
+            var inner = register(bound.startOfCalls());
+            inner.around = bound;
+            inner.separateLoads();
+            return inner;
+        }
         // Spring reports no start of a scope such as SUPPORTS. Without a connection or session, it has read nothing
         // yet.
         boolean isFresh = !TransactionSynchronizationManager.isActualTransactionActive()
@@ -186,32 +275,16 @@ final class Transactions implements TransactionSynchronization, ApplicationCallb
         return register(outerStart().orElseGet(isFresh ? System::nanoTime : DataAge::ofUnseenStart));
     }
 
-    /** Returns the transaction of this thread; null if it has none. */
-    static @Nullable CacheTransaction current() {
-        var ending = CURRENT.get();
-        if (ending != null && ending.changes != null && ending.changes.isEnding()) {
-            return ending.changes;
-        }
-        if (isManagedBySpring()) {
-            var current = ofThread();
-            return current.commitReported ? outer() : current.changes();
-        }
-        var outer = outer();
-        return outer == null && HAS_JTA && JtaTransactions.isRollbackOnly() ? CacheTransaction.failed() : outer;
+    long startOfCalls() {
+        return afterEnd != null && around == null && isAfterEnd() ? afterEnd.beganNanos : beganNanos;
     }
 
-    /** Returns the {@link System#nanoTime} at which this thread's transaction began; empty if it has none. */
-    static OptionalLong start() {
-        return isManagedBySpring() ? OptionalLong.of(ofThread().beganNanos) : outerStart();
+    CacheTransaction changesOfCalls() {
+        return afterEnd != null && isAfterEnd() ? afterEnd.changes(this::outerOfCommitted) : changes();
     }
 
-    /** Returns whether the {@link #start} is no estimate. */
-    static boolean hasReportedStart() {
-        if (!isManagedBySpring()) {
-            return false;
-        }
-        var current = ofThread();
-        return current.isReported || current.around != null;
+    @Nullable CacheTransaction outerOfCommitted() {
+        return around != null ? around.changesOfCalls() : outer();
     }
 
     /** Returns false between Spring's transactional methods, even if the thread has a JTA transaction. */
@@ -219,12 +292,12 @@ final class Transactions implements TransactionSynchronization, ApplicationCallb
         return TransactionSynchronizationManager.isSynchronizationActive();
     }
 
-    private static @Nullable CacheTransaction outer() {
+    static @Nullable CacheTransaction outer() {
         var joined = HAS_JTA ? JtaTransactions.current() : null;
         return joined == null ? null : joined.changes;
     }
 
-    private static OptionalLong outerStart() {
+    static OptionalLong outerStart() {
         var joined = HAS_JTA ? JtaTransactions.current() : null;
         return joined == null ? OptionalLong.empty() : OptionalLong.of(joined.beganNanos);
     }
@@ -232,11 +305,11 @@ final class Transactions implements TransactionSynchronization, ApplicationCallb
     /** Joins the JTA transaction now, because JTA refuses that after an exception has marked it for rollback. */
     CacheTransaction changes() {
         if (changes == null) {
-            var outer = around != null ? around.changes() : atomic ? outer() : null;
+            var outer = around != null ? around.changesOfCalls() : atomic ? outer() : null;
             repeated = outer == null ? new CacheTransaction() : null;
             changes = atomic ? CacheTransaction.collecting(outer == null ? repeated : outer) : new CacheTransaction();
             // A transaction whose start was not reported may be a part of one that writes.
-            if (readOnly && (around != null ? around.changes().isReadOnly() : isReported || !atomic)) {
+            if (readOnly && (around != null ? around.changesOfCalls().isReadOnly() : isReported || !atomic)) {
                 changes.setReadOnly();
             }
             if (completing) {
@@ -255,15 +328,18 @@ final class Transactions implements TransactionSynchronization, ApplicationCallb
     @Override
     public void suspend() {
         CURRENT.remove();
-        SUSPENDED.set(this);
-        SWITCHED.set(System.nanoTime());
-        resourcesAtSuspension = resources().toList();
+        isContinued = false;
+        if (atomic && resources.isEmpty()) {
+            resources = unowned();
+        }
     }
 
     @Override
     public void resume() {
-        SUSPENDED.remove();
         CURRENT.set(this);
+        if (!isContinued) {
+            SWITCHED.set(System.nanoTime());
+        }
     }
 
     @Override
@@ -281,6 +357,9 @@ final class Transactions implements TransactionSynchronization, ApplicationCallb
             CommitListeners.announce(changes);
         }
         announcements.forEach(Runnable::run);
+        isCommitting = atomic && !readOnly;
+        // Only a manager that is watched reports the commit itself.
+        hasTriedCommit = isCommitting && execution == null;
     }
 
     @Override
@@ -302,7 +381,11 @@ final class Transactions implements TransactionSynchronization, ApplicationCallb
         completing = true;
         Rollbacks.ifNothingWritten(null);
         try {
-            if (!commitReported) {
+            if (!commitReported && hasTriedCommit && !readOnly && status != STATUS_COMMITTED) {
+                // A manager reports a rollback also if only the answer to its commit was lost.
+                CommitListeners.inDoubt(changes());
+                end(changes, STATUS_UNKNOWN);
+            } else if (!commitReported) {
                 end(changes, status);
             } else if (status != STATUS_COMMITTED) {
                 end(repeated, STATUS_UNKNOWN);
@@ -313,15 +396,23 @@ final class Transactions implements TransactionSynchronization, ApplicationCallb
             if (equals(CURRENT.get())) {
                 CURRENT.remove();
             }
+            if (execution == null) {
+                leave();
+            }
         }
     }
 
     private void end(@Nullable CacheTransaction due, int status) {
+        isCommitting = false;
+        separateLoads();
+        // No call uses any other resource after the end.
+        resources = hasDatabase() ? resources : List.of();
         try {
             if (due != null) {
                 send(due, status);
             }
         } finally {
+            afterEnd = afterEnd == null && execution != null ? new AfterEnd() : afterEnd;
             waits.runUnlessPostponed();
         }
     }

@@ -9,6 +9,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.springframework.aop.SpringProxy;
 import org.springframework.cache.annotation.AnnotationCacheOperationSource;
 import org.springframework.cache.interceptor.AbstractCacheInvoker;
+import org.springframework.cache.interceptor.CacheAspectSupport;
 import org.springframework.cache.interceptor.CacheInterceptor;
 import org.springframework.cache.interceptor.CacheOperation;
 import org.springframework.cache.interceptor.CachePutOperation;
@@ -28,12 +29,13 @@ final class UnwrappedAdvice {
     private static final StackWalker WALKER =
             StackWalker.getInstance(Set.of(StackWalker.Option.RETAIN_CLASS_REFERENCE), 18);
 
-    /** For a proxy's class, the names of the methods that load, and have no overload that puts. */
+    /** For the class of a bean or of its proxy, the names of the methods that load, and have no overload that puts. */
     private static final ClassValue<Set<String>> LOADING = new ClassValue<>() {
         @Override
-        protected Set<String> computeValue(Class<?> proxy) {
-            var names = methodsWith(CacheableOperation.class, proxy.getSuperclass());
-            names.removeAll(methodsWith(CachePutOperation.class, proxy.getSuperclass()));
+        protected Set<String> computeValue(Class<?> type) {
+            var bean = SpringProxy.class.isAssignableFrom(type) ? type.getSuperclass() : type;
+            var names = methodsWith(CacheableOperation.class, bean);
+            names.removeAll(methodsWith(CachePutOperation.class, bean));
             return names;
         }
     };
@@ -69,23 +71,24 @@ final class UnwrappedAdvice {
 
     /** Returns whether the put that this thread makes is certainly a load. Otherwise it would evict the values of all other instances. */
     static boolean isLoad() {
-        return WALKER.walk(stack -> {
-            var frames = stack.iterator();
-            return isCalledByInterceptor(frames) && isInLoadingMethod(frames);
-        });
+        return WALKER.walk(stack -> isLoad(stack.iterator()));
     }
 
-    /** Any other code in between may be a method's body or a callback, which puts for its own reasons. */
-    private static boolean isCalledByInterceptor(Iterator<StackFrame> frames) {
+    /** Any other code between the advice and the cache may be a method's body or a callback, which puts for its own reasons. */
+    private static boolean isLoad(Iterator<StackFrame> frames) {
+        boolean isInAdvice = false;
         while (frames.hasNext()) {
-            var type = frames.next().getDeclaringClass();
+            var frame = frames.next();
+            var type = frame.getDeclaringClass();
+            if (type == CacheInterceptor.class) {
+                return isInLoadingMethod(frames);
+            }
             if (!type.getPackageName().equals(UnwrappedAdvice.class.getPackageName())
                     && !type.getPackageName().startsWith("org.springframework.cache.")) {
-                return false;
+                // With AspectJ, the method itself calls the advice.
+                return isInAdvice && LOADING.get(type).contains(frame.getMethodName());
             }
-            if (type == CacheInterceptor.class) {
-                return true;
-            }
+            isInAdvice |= type == CacheAspectSupport.class;
         }
         return false;
     }

@@ -5,6 +5,7 @@ import io.concord.cache.internal.DirectPut;
 import io.concord.cache.internal.EngineCache;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CallContext;
+import io.concord.jcache.api.Outage;
 import io.concord.jcache.api.RefusedException;
 import java.util.Objects;
 import java.util.OptionalLong;
@@ -14,6 +15,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -159,7 +161,7 @@ record Writes(
         if (transaction == null || !transaction.defers()) {
             return OptionalLong.empty();
         }
-        if (Transactions.hasReportedStart()) {
+        if (CallTransaction.hasReportedStart()) {
             return OptionalLong.of(
                     cache.results.stampAt(DatabaseWork.oldestData().orElseThrow()));
         }
@@ -203,6 +205,43 @@ record Writes(
             }
             return found;
         }
+        if (!cache.availability().rollsBack()) {
+            return sendInTransaction(write, transaction, atOnce, awaitNow, failed);
+        }
+        if (DatabaseWork.isInListener()) {
+            AfterEnd.warnOfChange(cache.entries.getName(), call == null ? null : call.name(), cache.warnedMethods);
+        }
+        return DatabaseWork.isCommitting()
+                ? sendDuringCommit(
+                        write, transaction, () -> sendInTransaction(write, transaction, atOnce, awaitNow, failed))
+                : sendInTransaction(write, transaction, atOnce, awaitNow, failed);
+    }
+
+    /**
+     * A listener or a flush can make a change after the transaction's announcement. With {@code on-unavailable=rollback}, that change needs an
+     * announcement of its own, and its failure must stop the commit, whatever the error handler does.
+     */
+    private boolean sendDuringCommit(Write write, CacheTransaction transaction, BooleanSupplier send) {
+        try {
+            boolean found = send.getAsBoolean();
+            cache.expectChange(transaction, write.key(), false);
+            CommitListeners.announce(transaction);
+            return found;
+        } catch (RuntimeException e) {
+            if (write.call() != null && Outage.isTemporary(e)) {
+                write.call().run().stopsCommit = e;
+            }
+            throw e;
+        }
+    }
+
+    private boolean sendInTransaction(
+            Write write,
+            CacheTransaction transaction,
+            boolean atOnce,
+            Predicate<CompletionStage<?>> awaitNow,
+            Consumer<RuntimeException> failed) {
+        var call = write.call();
         var found = new CompletableFuture<Boolean>();
         boolean cannotWait = atOnce
                 || DatabaseWork.hasCommittedParts()

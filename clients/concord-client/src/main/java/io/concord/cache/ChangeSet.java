@@ -270,7 +270,12 @@ public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches 
         }
         if (!ownChanges.isEmpty() || !ownFills.isEmpty()) {
             var set = of(other);
-            ownChanges.forEach(change -> set.add(change.forOuterTransaction()));
+            for (var change : ownChanges) {
+                var repeated = change.forOuterTransaction();
+                // Other callers can load the old row again until the other transaction commits.
+                repeated.isPrivate |= other.isolates();
+                set.add(repeated);
+            }
             ownFills.forEach(target -> set.addFill(target.cache(), target.scope()));
         }
     }
@@ -371,6 +376,11 @@ public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches 
             filled.clear();
             filledLocally.clear();
         }
+    }
+
+    @Override
+    public synchronized void forgetPrivateLoads() {
+        privateLoads.clear();
     }
 
     /** Returns the caches with loads, unless a change suggests that the transaction has written. */

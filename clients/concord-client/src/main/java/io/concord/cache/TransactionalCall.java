@@ -427,9 +427,9 @@ public record TransactionalCall(
     /** Leaves a change to its transaction, or sends it now and lets the transaction repeat it. */
     private CompletionStage<Boolean> submit(CacheChange change) {
         var transaction = transactionOfChange();
-        change.isPrivate = transaction != null && transaction.defers();
+        change.isPrivate = transaction != null && transaction.isolates();
         if (transaction != null
-                && change.isPrivate
+                && transaction.defers()
                 && cache.store.allowsDelay()
                 && cache.store.retention() != Retention.PUTS
                 && transaction.defer()) {

@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.LoadingCache;
-
 import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.List;

@@ -1,8 +1,10 @@
 package io.concord.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.concord.jcache.api.Outage;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -139,6 +141,19 @@ abstract class DirectPutContract extends AdapterContract<DirectPutCache> {
         }
 
         assertThat(warnings.about(CACHE)).isEmpty();
+    }
+
+    @Test
+    @Tag("wide")
+    final void with_on_unavailable_rollback_a_reader_runs_uncached_and_a_change_throws() {
+        var cache = start("timeout-millis=300", "on-unavailable=rollback");
+
+        try (var outage = store.makeUnavailable()) {
+            store.advance(Duration.ofSeconds(3));
+
+            assertThat(cache.read(KEY)).isEqualTo(table.row(KEY));
+            assertThatThrownBy(() -> cache.put("coffee", "new")).matches(Outage::isUnavailable);
+        }
     }
 
     @Test

@@ -8,17 +8,17 @@ import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 
 /** Collects Concord's warnings until it is closed, and keeps them out of the output. */
-final class Warnings extends Handler implements AutoCloseable {
+public final class Warnings extends Handler implements AutoCloseable {
     private final Logger logger = Logger.getLogger("io.concord");
     private final List<String> lines = new CopyOnWriteArrayList<>();
 
-    Warnings() {
+    public Warnings() {
         logger.addHandler(this);
         logger.setUseParentHandlers(false);
     }
 
     /** Returns the warnings that name a cache. */
-    List<String> about(String cache) {
+    public List<String> about(String cache) {
         return lines.stream()
                 .filter(line -> line.contains("cache '" + cache + "'"))
                 .toList();

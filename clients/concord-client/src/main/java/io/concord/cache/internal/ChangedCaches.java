@@ -30,4 +30,7 @@ public interface ChangedCaches {
 
     /** Declares that the transaction has written nothing, so that its rollback need not drop its loads. */
     void keepLoads();
+
+    /** Drops the loaded values that only this transaction may use, because its calls read from another snapshot from now on. */
+    void forgetPrivateLoads();
 }

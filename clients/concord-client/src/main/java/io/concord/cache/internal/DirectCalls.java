@@ -1,5 +1,6 @@
 package io.concord.cache.internal;
 
+import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CallContext;
 import java.util.Collection;
 import java.util.List;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class DirectCalls implements LocalHits {
     private final LocalHits hits;
     private final EngineCache cache;
-    private final CallContext call;
+    private final FailurePolicy policy;
     private final DirectMisses misses;
     private final boolean putAfterMissIsLoad;
 
@@ -37,12 +38,12 @@ public final class DirectCalls implements LocalHits {
         }
     }
 
-    /** @param call knows the transaction of each thread */
-    public DirectCalls(EngineCache cache, CallContext call) {
+    /** The policy must know the transaction of each thread. */
+    public DirectCalls(EngineCache cache, FailurePolicy policy) {
         var entries = cache.localEntries();
         this.hits = Objects.requireNonNullElse(cache.localHits(), key -> null);
         this.cache = cache;
-        this.call = call;
+        this.policy = policy;
         this.local = entries == null ? null : Local.of(entries);
         this.misses = new DirectMisses(this::clock);
         this.putAfterMissIsLoad = cache.putAfterMissIsLoad();
@@ -110,7 +111,7 @@ public final class DirectCalls implements LocalHits {
     private void awaitTurn(Collection<?> keys) {
         if (local != null && !local.loads().isEmpty()) {
             var entries = local.entries();
-            local.loads().await(keys, call, key -> entries.peek(key) == null && misses.find(key) == null);
+            local.loads().await(keys, policy, key -> entries.peek(key) == null && misses.find(key) == null);
         }
     }
 
@@ -215,7 +216,14 @@ public final class DirectCalls implements LocalHits {
         if (putAfterMissIsLoad && miss.isLastRead() && miss.isRecentAt(clock())) {
             return put.asLoad();
         }
+        if (policy.availability().rollsBack() && !cache.keepsEntries() && cannotWrite(policy.transaction())) {
+            put = put.ofReader();
+        }
         return local == null || !cache.isLocal() ? put : put.thenRun(reportOfLoad(local, key, miss));
+    }
+
+    private static boolean cannotWrite(@Nullable CacheTransaction transaction) {
+        return transaction == null || transaction.isReadOnly();
     }
 
     /** Like {@link #beginPut}, for a value that the adapter has loaded itself after this stamp, and that may be a change. */
@@ -233,7 +241,8 @@ public final class DirectCalls implements LocalHits {
     }
 
     private DirectPut newPut() {
-        return new DirectPut(local == null ? null : local.entries(), call.transaction());
+        return new DirectPut(
+                local == null ? null : local.entries(), new CallContext.Fixed(policy, policy.transaction()));
     }
 
     /** Like {@link EngineCache#putIfAbsent}, whose value may be a slow load, too. */
@@ -260,7 +269,7 @@ public final class DirectCalls implements LocalHits {
     }
 
     private Runnable reportOfLoad(Local parts, Object key, Miss miss) {
-        var oldestData = call.oldestData();
+        var oldestData = policy.oldestData();
         long stamp =
                 oldestData.isEmpty() ? miss.stamp() : Math.min(miss.stamp(), cache.stampAt(oldestData.getAsLong()));
         var load = new SingleFlight.Load(

@@ -1,16 +1,18 @@
 package io.concord.cache.internal;
 
 import io.concord.cache.store.Stages;
-import io.concord.jcache.api.CacheTransaction;
+import io.concord.jcache.api.CallContext;
+import io.concord.jcache.api.Outage;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /** One put by the application, after {@link DirectCalls} has decided what it means. Immutable. */
 public final class DirectPut {
     private final @Nullable LocalEntries entries;
-    private final @Nullable CacheTransaction transaction;
+    private final CallContext call;
     private final Kind kind;
     private final OptionalLong stamp;
     private final Runnable afterEnd;
@@ -20,14 +22,19 @@ public final class DirectPut {
         CHANGE,
         /** The put is a change, but its value may be old. */
         CHANGE_OR_LOAD,
+        /** Like the kind before, without a transaction that can write. {@code on-unavailable=rollback} has nothing to roll back then. */
+        OF_READER,
         /** The put sends no message. */
         LOAD
     }
 
-    /** @param entries null for shared values */
-    DirectPut(@Nullable LocalEntries entries, @Nullable CacheTransaction transaction) {
+    /**
+     * @param entries null for shared values
+     * @param call the same on any thread
+     */
+    DirectPut(@Nullable LocalEntries entries, CallContext call) {
         this.entries = entries;
-        this.transaction = transaction;
+        this.call = call;
         this.kind = Kind.CHANGE;
         this.stamp = OptionalLong.empty();
         this.afterEnd = () -> {};
@@ -35,7 +42,7 @@ public final class DirectPut {
 
     private DirectPut(DirectPut put, Kind kind, OptionalLong stamp, Runnable afterEnd) {
         this.entries = put.entries;
-        this.transaction = put.transaction;
+        this.call = put.call;
         this.kind = kind;
         this.stamp = stamp;
         this.afterEnd = afterEnd;
@@ -61,6 +68,10 @@ public final class DirectPut {
         return afterMiss(stamp.orElseThrow());
     }
 
+    DirectPut ofReader() {
+        return new DirectPut(this, Kind.OF_READER, stamp, afterEnd);
+    }
+
     DirectPut thenRun(Runnable action) {
         return new DirectPut(this, kind, stamp, action);
     }
@@ -78,6 +89,7 @@ public final class DirectPut {
         if (isLoad()) {
             return view.fill(key, value, stamp.orElseThrow());
         }
+        var transaction = kind == Kind.OF_READER ? null : call.transaction();
         if (transaction != null && transaction.defers() && !transaction.isEnding()) {
             if (followsMiss() && entries != null) {
                 transaction.atEnd(this, outcome -> Stages.DONE.thenRun(afterEnd));
@@ -90,6 +102,14 @@ public final class DirectPut {
     }
 
     private CompletionStage<?> change(EngineCache view, Object key, Object value) {
+        if (kind == Kind.OF_READER) {
+            // The engine resends the put as an eviction.
+            return view.in(new CallContext.Fixed(call, null))
+                    .fillOrEvict(key, value, stamp.orElseThrow())
+                    .thenApply(done -> true)
+                    .exceptionallyCompose(failure ->
+                            Outage.isTemporary(failure) ? Stages.DONE : CompletableFuture.failedFuture(failure));
+        }
         if (followsMiss()) {
             return view.fillOrEvict(key, value, stamp.orElseThrow());
         }

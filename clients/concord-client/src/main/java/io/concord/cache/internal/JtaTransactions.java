@@ -9,6 +9,7 @@ import jakarta.transaction.Synchronization;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -75,19 +76,26 @@ public final class JtaTransactions implements CallContext {
     }
 
     /** @param beganNanos the earliest {@link System#nanoTime} at which the transaction can have begun */
-    private record Ending(CacheTransaction changes, long beganNanos) implements Synchronization {
+    private record Ending(CacheTransaction changes, long beganNanos, AtomicBoolean isCommitting)
+            implements Synchronization {
+        Ending(CacheTransaction changes, long beganNanos) {
+            this(changes, beganNanos, new AtomicBoolean());
+        }
+
         /** A failure rolls the transaction back. */
         @Override
         public void beforeCompletion() {
             changes.beforeCommit();
             ChangedCaches.whenCommittable(changes).toCompletableFuture().join();
+            isCommitting.set(true);
         }
 
         @Override
         public void afterCompletion(int status) {
             var outcome = switch (status) {
                 case Status.STATUS_COMMITTED -> Outcome.COMMITTED;
-                case Status.STATUS_ROLLEDBACK -> Outcome.ROLLED_BACK;
+                // The answer to a commit in one phase can get lost.
+                case Status.STATUS_ROLLEDBACK -> isCommitting.get() ? Outcome.UNKNOWN : Outcome.ROLLED_BACK;
                 default -> Outcome.UNKNOWN;
             };
             changes.end(outcome, CompletableFuture::join).toCompletableFuture().join();

@@ -151,6 +151,12 @@ public final class CacheTransaction {
         return open.collects && (open.phase == Phase.OPEN || open.phase == Phase.ENDING);
     }
 
+    /** Returns whether other callers can still load the data from before this transaction's changes. Not for adapters. */
+    public boolean isolates() {
+        var open = open();
+        return open.collects && open.phase != Phase.ENDED;
+    }
+
     /** Returns the transaction that late changes belong to: the outer one after a commit, or else this one. Not for adapters. */
     public CacheTransaction open() {
         return phase == Phase.ENDED && outcome == Outcome.COMMITTED && outer != null ? outer.open() : this;
