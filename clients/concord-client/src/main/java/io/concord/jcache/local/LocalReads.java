@@ -2,6 +2,7 @@ package io.concord.jcache.local;
 
 import io.concord.cache.NoValue;
 import io.concord.cache.internal.DirectCalls;
+import io.concord.cache.internal.LocalHits;
 import io.concord.cache.statistics.CacheStatistics;
 import io.concord.jcache.operation.PlainEntry;
 import io.concord.jcache.operation.ReadThrough;
@@ -9,6 +10,7 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -21,12 +23,14 @@ public final class LocalReads<K, V> {
     private final LocalParts<K, V> cache;
     private final ReadThrough<K, V> loader;
     // A hit reads these, so it saves the way through the cache.
+    private final LocalHits hits;
     private final DirectCalls calls;
     private final CacheStatistics statistics;
     private final boolean hasOwnExpiry;
 
     public LocalReads(LocalParts<K, V> cache) {
         this.cache = cache;
+        this.hits = Objects.requireNonNull(cache.results.localHits());
         this.calls = cache.calls;
         this.statistics = cache.wiring.statistics();
         this.hasOwnExpiry = !cache.expiry.isStandard();
@@ -34,8 +38,12 @@ public final class LocalReads<K, V> {
     }
 
     public @Nullable V get(K key) {
-        var value = calls.find(key);
-        return value != null ? hit(key, value) : readOrLoad(key);
+        var value = hits.find(key);
+        if (value == null) {
+            return readOrLoad(key);
+        }
+        calls.hit(key);
+        return hit(key, value);
     }
 
     private @Nullable V hit(K key, Object value) {
@@ -114,7 +122,6 @@ public final class LocalReads<K, V> {
         for (K key : keys) {
             found.computeIfAbsent(key, absent -> counted(key, cache.results.get(key)));
         }
-
         return found;
     }
 

@@ -154,7 +154,6 @@ final class MethodCache extends FailurePolicy {
         private final long stamp = results.stamp();
 
         private Changes(CallContext call, CacheTransaction ofCall, boolean atOnce) {
-
             this.batch = Objects.requireNonNullElse(call.transaction(), ofCall);
             this.own = results.in(new CallContext.Fixed(call, batch));
             this.atOnce = atOnce;
