@@ -50,7 +50,7 @@ final class CallTransaction {
 
     /**
      * Returns whether the thread's work may have committed, although its transaction goes on. That happens in a listener, after {@code
-     * REQUIRES_NEW}, and with auto-commit under a manager of messages.
+     * REQUIRES_NEW}, and with auto-commit in the transaction of a message broker.
      */
     static boolean hasCommittedParts() {
         var known = ofCalls();

@@ -118,7 +118,7 @@ final class Transactions implements TransactionSynchronization, ApplicationCallb
         return null;
     }
 
-    /** Returns the bound resources that belong to no known transaction. Those of a database hide all others. */
+    /** Returns the bound resources that belong to no known transaction. If some belong to a database, it returns only those. */
     private static List<Object> unowned() {
         var all = BoundResources.all();
         for (var each = NEWEST.get(); each != null; each = each.older) {

@@ -189,7 +189,7 @@ public final class DirectCalls implements LocalHits {
         }
     }
 
-    /** A value may follow that overtakes the misses of other threads. Their later hits then let them overwrite it. */
+    /** Removes this thread's miss. If another thread has missed the key too, its next put depends on its hits, so they are noted from now on. */
     private @Nullable Miss take(Object key) {
         var miss = misses.take(key);
         if (!notesHits && misses.mayBeOpen(key)) {

@@ -22,7 +22,7 @@ public final class DirectPut {
         CHANGE,
         /** The put is a change, but its value may be old. */
         CHANGE_OR_LOAD,
-        /** Like the kind before, without a transaction that can write. {@code on-unavailable=rollback} has nothing to roll back then. */
+        /** A put after a miss, without a transaction that can write. {@code on-unavailable=rollback} has nothing to roll back then. */
         OF_READER,
         /** The put sends no message. */
         LOAD

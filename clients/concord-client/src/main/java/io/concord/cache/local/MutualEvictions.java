@@ -31,7 +31,7 @@ final class MutualEvictions {
 
     /** Logs the warning. */
     interface Warning {
-        /** Gets whether the puts are those of refreshes, and not those after misses. */
+        /** Receives true if refreshes have made the puts, and false if the puts have followed misses. */
         void log(boolean isByRefresh, String reason);
     }
 
