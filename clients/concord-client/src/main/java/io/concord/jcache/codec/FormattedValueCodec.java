@@ -59,6 +59,11 @@ record FormattedValueCodec<V>(ValueFormat<V> format, TaggedValueCodec<V> otherwi
         }
     }
 
+    @Override
+    public V decodePut(Value value, Type resultType) {
+        return otherwise.requireFit(decode(value), resultType);
+    }
+
     private static Throwable restored(Throwable failure) {
         if (failure instanceof InterruptedException) {
             Thread.currentThread().interrupt();

@@ -85,6 +85,20 @@ record TaggedValueCodec<V>(Class<V> type, Serial serial, long compressFromBytes,
     }
 
     @Override
+    public V decodePut(Value value, Type resultType) {
+        return requireFit(decode(value), resultType);
+    }
+
+    V requireFit(@Nullable V put, Type resultType) {
+        if (put == null || fitting(put, resultType) == null) {
+            throw new UndecodableException("the value is "
+                    + (put == null ? "null" : "a " + put.getClass().getName()) + " and does not fit the type "
+                    + resultType.getTypeName() + "; evict the entry, or give the method another cache name");
+        }
+        return put;
+    }
+
+    @Override
     public V decode(Value value) {
         return declared(read(value, ValueInput.Purpose.ENTRY));
     }

@@ -30,6 +30,15 @@ public interface ValueCodec<V> {
     V decode(Value value);
 
     /**
+     * Like {@link #decode}, for a cached method that finds a put. A put may be the only copy, so it never counts as a miss.
+     *
+     * @throws io.concord.jcache.api.UndecodableException if the value cannot be read, or does not fit the type
+     */
+    default V decodePut(Value value, Type resultType) {
+        return decode(value);
+    }
+
+    /**
      * Like {@link #decode}, for the result of a cached method. Returns null if the fields of a class in it have changed since it was
      * written, if such a class fails to read it, or if it does not fit the type.
      */
