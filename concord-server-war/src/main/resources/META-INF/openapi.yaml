@@ -7469,7 +7469,7 @@ components:
           additionalProperties: false
           required: [evictableBytes, namespaces]
           properties:
-            evictableBytes: { type: integer, format: int64, description: Approximate memory of the evictable namespaces }
+            evictableBytes: { type: integer, format: int64, description: Approximate memory of the entries that the store may drop }
             namespaces: { type: array, items: { $ref: '#/components/schemas/Finding' } }
         node:
           description: Id of the answering node

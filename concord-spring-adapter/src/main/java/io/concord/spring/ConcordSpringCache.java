@@ -304,8 +304,12 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
     }
 
     private Object storable(Object key, @Nullable Object value) {
-        if (value == null && !isAllowNullValues() && !methods.hasSharedPreset) {
-            evict(key);
+        if (value == null && !isAllowNullValues()) {
+            if (methods.hasSharedPreset) {
+                methods.await(methods.results.evictLoad(key));
+            } else {
+                evict(key);
+            }
         }
         return toStoreValue(value);
     }

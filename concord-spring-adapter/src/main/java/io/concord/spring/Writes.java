@@ -103,7 +103,8 @@ record Writes(
             var changed = new IllegalStateException(
                     "an argument or the result was changed before it could be stored; pass or return a copy");
             if (cache.hasSharedPreset && !isLoad) {
-                return CompletableFuture.failedFuture(changed);
+                return results.evictLoad(Objects.requireNonNullElse(keyThen, key))
+                        .thenCompose(evicted -> CompletableFuture.failedFuture(changed));
             }
             cache.notStored(changed);
             return keyThen == null || isLoad ? CompletableFuture.completedFuture(false) : results.evict(keyThen);

@@ -184,6 +184,49 @@ class SharedPresetTest {
     }
 
     @Test
+    void a_commit_after_a_refused_put_evicts_the_loads_since() {
+        var one = start(SHARED);
+        var other = start(SHARED);
+
+        transaction.executeWithoutResult(status -> {
+            assertThatThrownBy(() -> one.cache.put("alice", Thread.currentThread()))
+                    .hasMessageContaining("Thread");
+            other.elsewhere(cache -> {
+                other.methods.find("alice", () -> "stale");
+                assertThat(other.get("alice")).isEqualTo("stale");
+            });
+        });
+
+        assertThat(other.get("alice")).isNull();
+    }
+
+    @Test
+    void a_commit_evicts_the_loads_of_a_key_with_the_same_text() {
+        var one = start(SHARED);
+        var other = start(SHARED);
+
+        transaction.executeWithoutResult(status -> {
+            one.cache.evict(7L);
+            other.elsewhere(cache -> {
+                other.methods.find("7", () -> "stale");
+                assertThat(other.get("7")).isEqualTo("stale");
+            });
+        });
+
+        assertThat(other.get("7")).isNull();
+    }
+
+    @Test
+    void a_refused_null_leaves_no_load() {
+        var one = start(SHARED.withoutNullValues());
+        one.methods.find("alice", () -> "stale");
+
+        assertThatThrownBy(() -> one.cache.put("alice", null)).isInstanceOf(IllegalArgumentException.class);
+
+        assertThat(one.get("alice")).isNull();
+    }
+
+    @Test
     void hits_are_copies_from_the_near_cache() {
         var one = start(SHARED);
         var near = one.cache.getNativeCache().unwrap(NearCacheStatistics.class);

@@ -25,6 +25,8 @@ import io.concord.jcache.api.NearCacheStatistics;
 import io.concord.jcache.api.OnUnavailable;
 import io.concord.jcache.api.ResultMode;
 import io.concord.jcache.api.ResultPolicy;
+import io.concord.jcache.codec.KeySpellings;
+import io.concord.jcache.codec.MethodClasses;
 import io.concord.settings.CacheSetting;
 import io.concord.settings.NearSettings;
 import io.concord.settings.SettingLayer;
@@ -42,23 +44,26 @@ public final class CacheEngine {
     private final ConcordCache<?, ?> cache;
     private final CacheEntries<?, ?> entries;
     private final SetupResolver settings;
+    private final KeySpellings spellings;
     private final LocalConnection localCaches;
     private final EvictionRetries evictionRetries;
     private final Availability.Connection waits;
     private volatile @Nullable Subscription subscription;
     private boolean hasBuilder;
 
-    /** The caches of a manager share the last three arguments. */
+    /** The caches of a manager share the last four arguments. */
     public CacheEngine(
             ConcordCache<?, ?> cache,
             CacheEntries<?, ?> entries,
             SetupResolver settings,
+            MethodClasses declared,
             LocalConnection localCaches,
             EvictionRetries evictionRetries,
             Availability.Connection waits) {
         this.cache = cache;
         this.entries = entries;
         this.settings = settings;
+        this.spellings = new KeySpellings(declared::all);
         this.localCaches = localCaches;
         this.evictionRetries = evictionRetries;
         this.waits = waits;
@@ -97,7 +102,12 @@ public final class CacheEngine {
             local.deliverFrom(state);
         }
         var values = new ValueSwitch(new SharedValues(cluster, copies, state), local, state);
-        var parts = new CacheFacade.Parts(new EngineParts(cluster, local, state), values, new Loads(state), setup);
+        var parts = new CacheFacade.Parts(
+                new EngineParts(cluster, local, state),
+                values,
+                new Loads(state),
+                setup,
+                new OtherSpellings(cluster, spellings));
         return new EngineParts.Opened(new CacheFacade(parts, policy), parts.stores());
     }
 

@@ -55,7 +55,7 @@ final class CacheFacade implements EngineCache {
     private final View view;
 
     /** The parts that all views of a cache share. */
-    record Parts(EngineParts stores, ValueSwitch values, Loads loads, CacheSetup setup) {}
+    record Parts(EngineParts stores, ValueSwitch values, Loads loads, CacheSetup setup, OtherSpellings spellings) {}
 
     /**
      * The choices of one view.
@@ -342,7 +342,9 @@ final class CacheFacade implements EngineCache {
     /** Returns null if the key cannot be stored and that counts as a miss. */
     private @Nullable EntrySlot readable(ValueStore values, Object key, Caller caller) {
         try {
-            return values.slotToRead(key, caller, call);
+            var slot = values.slotToRead(key, caller, call);
+            cache.spellings().noteRead(key);
+            return slot;
         } catch (UnsupportedKeyException e) {
             entries().count(false, System.nanoTime());
             entries().notRead(e);
@@ -384,6 +386,14 @@ final class CacheFacade implements EngineCache {
         }
     }
 
+    private CompletionStage<?> putting(Object key, Object value, Function<EntrySlot, CompletionStage<?>> put) {
+        return change(key, value, slot -> {
+            // The put runs code of the application, which may wait for the cluster.
+            var started = put.apply(slot).thenApply(stored -> true);
+            return cache.spellings().removeWith(rules(), key, true, () -> started);
+        });
+    }
+
     private CompletionStage<?> evictAll(Object key, Collection<Key> names) {
         return CompletableFuture.allOf(names.stream()
                 .map(name -> rules().evictAlias(name, () -> values().removeAlias(key, name))
@@ -416,6 +426,7 @@ final class CacheFacade implements EngineCache {
         var slot = values.slot(key, steps(), call);
         action.accept(slot.scope());
         values.aliases(slot).forEach(alias -> action.accept(new Scope.One(alias)));
+        cache.spellings().names(key, false).forEach(name -> action.accept(new Scope.One(name)));
     }
 
     @Override
@@ -476,17 +487,17 @@ final class CacheFacade implements EngineCache {
 
     @Override
     public CompletionStage<?> fillOrEvict(Object key, Object value, long stamp) {
-        return change(key, value, slot -> rules().fillOrEvict(slot, value, stamp));
+        return putting(key, value, slot -> rules().fillOrEvict(slot, value, stamp));
     }
 
     @Override
     public CompletionStage<?> put(Object key, Object value, Set<String> tags) {
-        return change(key, value, slot -> rules().put(slot, value, tags));
+        return putting(key, value, slot -> rules().put(slot, value, tags));
     }
 
     @Override
     public CompletionStage<?> put(Object key, Object value, Set<String> tags, long stamp) {
-        return change(key, value, slot -> rules().put(slot, value, tags, stamp));
+        return putting(key, value, slot -> rules().put(slot, value, tags, stamp));
     }
 
     @Override
@@ -515,7 +526,17 @@ final class CacheFacade implements EngineCache {
 
     @Override
     public CompletionStage<Boolean> evict(Object key) {
-        return values().evict(key, () -> change(key, null, rules()::evict));
+        return values().evict(
+                        key,
+                        () -> change(
+                                key,
+                                null,
+                                slot -> cache.spellings().removeWith(rules(), key, false, () -> rules().evict(slot))));
+    }
+
+    @Override
+    public CompletionStage<?> evictLoad(Object key) {
+        return write(key, slot -> cache.spellings().removeWith(rules(), key, true, () -> rules().evictLoad(slot)));
     }
 
     @Override

@@ -247,10 +247,16 @@ public record TransactionalCall(
                 repeat(slot.scope());
             }
             return cache.changeOrPostpone(slot.scope(), () -> {
-                var all = allTags(slot, value, tags);
-                keepAfterEnd(transaction, slot, value, all);
-                return slot.put(value, all);
-            });
+                        var all = allTags(slot, value, tags);
+                        keepAfterEnd(transaction, slot, value, all);
+                        return slot.put(value, all);
+                    })
+                    .whenComplete((stored, failure) -> {
+                        if (failure != null && cache.store.retention() == Retention.PUTS) {
+                            // The transaction may still commit, and until then other callers load the old row.
+                            repeat(transaction, slot.scope());
+                        }
+                    });
         }
         if (hasFailed(transaction)) {
             return submit(CacheChange.evicting(cache, slot.scope(), null));
@@ -382,6 +388,11 @@ public record TransactionalCall(
         return hasOwnPut ? evicted.thenApply(found -> true) : evicted;
     }
 
+    /** See {@link io.concord.cache.internal.EngineCache#evictLoad}. */
+    CompletionStage<Boolean> evictLoad(EntrySlot slot) {
+        return submit(CacheChange.evicting(cache, slot.scope(), null));
+    }
+
     /** Evicts another name of a key. */
     public CompletionStage<Boolean> evictAlias(Key name, Supplier<CompletionStage<Boolean>> removal) {
         return submit(CacheChange.evicting(cache, new Scope.One(name), removal));
@@ -404,9 +415,13 @@ public record TransactionalCall(
 
     /** Lets the transaction evict a scope at its end, which the caller changes now. */
     public void repeat(Scope scope) {
+        repeat(transactionOfChange(), scope);
+    }
+
+    private void repeat(@Nullable CacheTransaction transaction, Scope scope) {
         var change = CacheChange.evicting(cache, scope, null);
         change.isSent = true;
-        record(transactionOfChange(), change);
+        record(transaction, change);
     }
 
     /** See {@link io.concord.cache.internal.EngineCache#evictAtEnd}. */

@@ -171,7 +171,7 @@ record CacheFactory(
                 new NamespaceOpening(
                         environment.connection(),
                         namespace,
-                        settings.ofSharedValues().eviction(),
+                        settings.ofSharedValues().evictionToSend(),
                         environment.caches().reopens()),
                 codecs.keys(configuration.keyType()),
                 codecs.values(configuration.valueType()),

@@ -60,6 +60,7 @@ sealed class ClusteredCache<K, V> extends SynchronousCache<K, V> implements Conc
                 this,
                 open.wiring().entries(),
                 open.settings(),
+                manager.methodClasses,
                 manager.localCaches,
                 manager.evictionRetries,
                 manager.waits);

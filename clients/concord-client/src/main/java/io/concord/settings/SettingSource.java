@@ -12,7 +12,10 @@ public enum SettingSource {
     FRAMEWORK,
     /** The keys directly below {@code concord.client}. */
     ALL_CACHES,
-    /** Spring Boot's properties for Redis or Caffeine. They count only with a preset, for the caches that Spring creates. */
+    /**
+     * Spring Boot's properties for Redis or Caffeine. They count only with a preset, for the caches that Spring creates. Caffeine's layer
+     * has {@code values=local}, and counts only for such values.
+     */
     OLD_CACHE;
 
     /** The order for new settings. The first source wins. */

@@ -2,6 +2,7 @@ package io.concord.server.service;
 
 import io.concord.core.doctor.Thresholds;
 import io.concord.core.model.Namespace;
+import io.concord.core.model.Tags;
 import io.concord.core.operation.DataOperation;
 import io.concord.core.operation.Operation;
 import io.concord.core.operation.Transaction;
@@ -17,6 +18,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
 /**
@@ -133,28 +135,32 @@ public final class MemoryGuard {
                 view.historyView().bytes());
     }
 
-    /** Returns whether an operation can grow evictable namespaces only. */
+    /** Returns whether an operation can add only evictable entries. */
     private static boolean fillsCache(Operation operation, KeyspaceView view) {
         if (operation instanceof Transaction transaction) {
             return transaction.steps().filter(Operation::grows).allMatch(step -> fillsCache(step, view));
         }
+        if (operation instanceof DataOperation.Fill fill) {
+            return fillsCache(fill.put(), view);
+        }
         return operation instanceof DataOperation.OnEntry one
-                && view.namespace(one.at().namespace())
-                        .filter(NamespaceSummary::isEvictable)
-                        .isPresent();
+                && view.evictable(one.at().namespace())
+                        .covers(one instanceof DataOperation.Put put ? put.tags() : Tags.NONE);
     }
 
     private static String contents(MemoryShares shares, KeyspaceView view, Predicate<Namespace> isVisible) {
+        ToLongFunction<NamespaceSummary> keptBytes =
+                space -> space.memoryBytes() - view.evictable(space.namespace()).memoryBytes();
         var largest = view.namespaces().stream()
-                .filter(space -> !space.isEvictable() && space.entries() > 0)
-                .sorted(Comparator.comparingLong(NamespaceSummary::memoryBytes).reversed())
+                .filter(space -> keptBytes.applyAsLong(space) > 0)
+                .sorted(Comparator.comparingLong(keptBytes).reversed())
                 .limit(NAMED_MAX)
                 .filter(space -> isVisible.test(space.namespace()))
                 .toList();
-        long rest = shares.firm()
-                - largest.stream().mapToLong(NamespaceSummary::memoryBytes).sum();
+        long rest = shares.firm() - largest.stream().mapToLong(keptBytes).sum();
         return largest.stream()
-                        .map(space -> space.memoryBytes() + " bytes in the namespace '" + space.namespace() + "', ")
+                        .map(space ->
+                                keptBytes.applyAsLong(space) + " bytes in the namespace '" + space.namespace() + "', ")
                         .collect(Collectors.joining())
                 + shares.history() + " bytes of history, " + shares.caches() + " in evictable caches, and "
                 + Math.max(0, rest) + " in other namespaces" + (view.restore().isPresent() ? ", a restore" : "")

@@ -34,6 +34,9 @@ public interface EngineCache extends CachedResults {
     /** Returns whether the cache has {@code preset=shared}. The application then relies on each put, so a put that is not stored must throw. */
     boolean hasSharedPreset();
 
+    /** Evicts a key after its adapter has refused a put. With {@code preset=shared}, an earlier put stays. */
+    CompletionStage<?> evictLoad(Object key);
+
     /** Returns whether the cache has local values and {@code put-after-miss=load}. */
     boolean putAfterMissIsLoad();
 

@@ -105,6 +105,11 @@ public class ForwardingCache implements EngineCache {
     }
 
     @Override
+    public CompletionStage<?> evictLoad(Object key) {
+        return engine == null ? evict(key) : engine.evictLoad(key);
+    }
+
+    @Override
     public void evictAtEnd(@Nullable Object key) {
         if (engine != null) {
             engine.evictAtEnd(key);

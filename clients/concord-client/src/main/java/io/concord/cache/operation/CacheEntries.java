@@ -7,13 +7,18 @@ import io.concord.cache.setup.ExpiryRules;
 import io.concord.cache.statistics.CacheStatistics;
 import io.concord.cache.store.Caller;
 import io.concord.cache.store.Retention;
+import io.concord.core.model.CacheTags;
+import io.concord.core.model.Entry;
 import io.concord.core.model.Key;
 import io.concord.core.model.KeyRange;
+import io.concord.core.model.Limits;
 import io.concord.core.model.Precondition;
 import io.concord.core.model.Tags;
 import io.concord.core.protocol.client.CacheCounts.Count;
+import io.concord.jcache.api.RefusedException;
 import java.lang.reflect.Type;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -36,6 +41,9 @@ public record CacheEntries<K, V>(
         LongFunction<CompletionStage<Void>> delivered,
         Duration timeout,
         DirectMisses misses) {
+    /** The code of a load's refusal, see {@link #fillAfter}. */
+    public static final String PUT_UNREADABLE = "put-unreadable";
+
     public CacheEntries(
             Arguments<K, V> arguments,
             EntryStore<K, V> store,
@@ -69,6 +77,55 @@ public record CacheEntries<K, V>(
         return setup.get().retention() == Retention.PUTS
                 ? Tags.of(LoadedEntries.marked(Set.copyOf(tags.texts())))
                 : tags;
+    }
+
+    /** Adds the mark that lets the store drop a loaded value, if the cache allows that and the entry has room for it. */
+    public Set<String> tagsOfLoad(Set<String> tags) {
+        if (!setup.get().evictsOnlyLoads() || tags.size() >= Limits.TAGS_MAX) {
+            return tags;
+        }
+        var all = new HashSet<>(tags);
+        all.add(CacheTags.LOAD.text());
+        return all;
+    }
+
+    /**
+     * Stores a loaded value after a miss. If the miss was an unreadable entry that may be the only copy of its data, the load is refused.
+     *
+     * @param isNull whether the value stands for a method's result {@code null}
+     */
+    public CompletionStage<WriteResult<V>> fillAfter(
+            EntryState<V> miss, EntryStore.Access<?, V> access, Key name, Step.Fill fill, boolean isNull) {
+        if (miss.revision() == 0 || setup.get().retention() != Retention.PUTS) {
+            return access.fill(name, fill, miss.unchanged());
+        }
+        return access.readEncoded(name)
+                .thenComposeAsync(
+                        found -> {
+                            if (found.entry()
+                                    .filter(entry ->
+                                            entry.revision() == miss.revision() && mayBePut(entry, fill, isNull))
+                                    .isPresent()) {
+                                throw new RefusedException(
+                                        PUT_UNREADABLE,
+                                        "the key has a value that does not fit the classes of this instance. It may be a put, and a load never"
+                                                + " replaces a put. Keep the classes compatible, or evict the key or clear the cache");
+                            }
+                            return access.fill(name, fill, miss.unchanged());
+                        },
+                        access.where());
+    }
+
+    /** Earlier clients do not mark their loads. So an entry without a mark gives way, but only to real data in the same format. */
+    private static boolean mayBePut(Entry entry, Step.Fill load, boolean isNull) {
+        boolean hasOtherFormat =
+                !entry.value().contentType().equals(load.content().value().contentType());
+        return CacheTags.isPut(entry) || (!CacheTags.isLoad(entry) && (isNull || hasOtherFormat));
+    }
+
+    /** Removes an entry unless it is a put, see {@link LoadedEntries}. */
+    public CompletionStage<Boolean> removeLoad(Key name, Caller where) {
+        return new LoadedEntries(this, where).remove(name);
     }
 
     /** Checks and encodes a value. The result of a cached method has a {@code resultType}, and must come back equal. */

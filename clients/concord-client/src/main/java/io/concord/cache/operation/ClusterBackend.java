@@ -106,6 +106,12 @@ public final class ClusterBackend implements Backend {
         return integration.name(stored(key));
     }
 
+    public Set<Key> names(List<Object> some) {
+        return some.isEmpty()
+                ? Set.of()
+                : keys.namesOf(some.stream().map(this::stored).toList());
+    }
+
     /** Returns the names of the entries that other clients may have for a key without a slot. */
     public Set<Key> namesToEvict(Object key) {
         return integration.hasWriter() ? Set.of() : keys.namesToEvict(stored(key));

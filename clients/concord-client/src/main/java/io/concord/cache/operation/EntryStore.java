@@ -4,6 +4,7 @@ import io.concord.cache.near.NearCache;
 import io.concord.cache.store.Caller;
 import io.concord.cache.store.Stages;
 import io.concord.core.model.CacheKeys;
+import io.concord.core.model.CacheTags;
 import io.concord.core.model.Entry;
 import io.concord.core.model.EntryName;
 import io.concord.core.model.Expiry;
@@ -95,7 +96,19 @@ public record EntryStore<K, V>(
     }
 
     private EntryState<V> state(Entry entry) {
-        return new EntryState<>(decoded(entry.key(), entry.value()), entry.revision(), entry.version());
+        return new EntryState<>(decoded(entry), entry.revision(), entry.version());
+    }
+
+    /** Reads a put even if its classes have changed, because it may be the only copy. */
+    public @Nullable V decoded(Entry entry) {
+        if (resultType != null && CacheTags.isPut(entry)) {
+            try {
+                return values.decodePut(LongKeys.valueOf(entry.key(), entry.value()), resultType);
+            } catch (UndecodableException e) {
+                // The rules for results decide between a miss and an error.
+            }
+        }
+        return decoded(entry.key(), entry.value());
     }
 
     public @Nullable V decoded(Key key, Value value) {

@@ -3,12 +3,12 @@ package io.concord.cache.operation;
 import io.concord.cache.store.Caller;
 import io.concord.cache.store.Stages;
 import io.concord.core.model.CacheKeys;
+import io.concord.core.model.CacheTags;
 import io.concord.core.model.Entry;
 import io.concord.core.model.Key;
 import io.concord.core.model.KeyRange;
 import io.concord.core.model.Limits;
 import io.concord.core.model.Precondition;
-import io.concord.core.model.Tag;
 import io.concord.core.operation.DataOperation;
 import io.concord.core.operation.DataOutcome;
 import io.concord.core.operation.Refusal;
@@ -21,19 +21,18 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Removes the loaded entries of a cache, and spares those that were put. A transaction repeats its evictions at its end, and evicts its
- * loads after a rollback. By then, another caller's put can be the only copy of some data. Thread-safe.
+ * loads after a rollback. By then, another caller's put can be the only copy of some data. An entry of unknown origin
+ * is removed, too, because it can be the stale load of an earlier client. Thread-safe.
  */
-public final class LoadedEntries {
-    /** Marks a put. An entry without it counts as loaded, so the values of other clients are never stale. */
-    private static final String PUT = "concord.put";
+final class LoadedEntries {
 
     private static final int PAGE_ENTRIES = 256;
 
-    private final EntryStore<Object, Object> store;
-    private final EntryStore.Access<Object, Object> access;
+    private final EntryStore<?, ?> store;
+    private final EntryStore.Access<?, ?> access;
     private final AtomicLong lateRemovals = new AtomicLong();
 
-    LoadedEntries(CacheEntries<Object, Object> entries, Caller steps) {
+    LoadedEntries(CacheEntries<?, ?> entries, Caller steps) {
         this.store = entries.store();
         this.access = entries.on(steps);
     }
@@ -45,12 +44,8 @@ public final class LoadedEntries {
                     "a put has " + tags.size() + " tags, but preset=shared needs one for itself; remove a tag");
         }
         var all = new HashSet<>(tags);
-        all.add(PUT);
+        all.add(CacheTags.PUT.text());
         return all;
-    }
-
-    public static boolean isPut(Entry entry) {
-        return entry.tags().contains(new Tag(PUT));
     }
 
     /** Counts the removals that have needed a second request, and so have missed their batch. */
@@ -72,7 +67,7 @@ public final class LoadedEntries {
     }
 
     private CompletionStage<Boolean> removeIfLoaded(Entry entry) {
-        if (isPut(entry)) {
+        if (CacheTags.isPut(entry)) {
             return Stages.DONE;
         }
         lateRemovals.incrementAndGet();

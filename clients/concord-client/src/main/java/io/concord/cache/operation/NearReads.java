@@ -31,7 +31,7 @@ public final class NearReads<V> {
     public NearReads(CacheEntries<?, V> entries, boolean sharesAll, boolean keepsTemplates) {
         var store = entries.store().withUnreadableAsMiss();
         this.copies = store.near() instanceof LocalCopies local ? local : null;
-        this.decoder = (entry, type) -> store.expecting(type).decoded(entry.key(), entry.value());
+        this.decoder = (entry, type) -> store.expecting(type).decoded(entry);
         var templates = new Templates();
         this.keeper = (entry, value) -> {
             if (sharesAll || Immutables.isValue(value)) {

@@ -76,7 +76,8 @@ public final class OpeningRequest {
     /** Takes new settings. Returns whether that changes the request. */
     boolean use(CacheSetup setup) {
         var before = wanted;
-        wanted = request(namespace, setup.eviction(), setup.evictableIfEmpty() ? Evictable.IF_EMPTY : Evictable.UNSET);
+        wanted = request(
+                namespace, setup.evictionToSend(), setup.evictableIfEmpty() ? Evictable.IF_EMPTY : Evictable.UNSET);
         return !wanted.equals(before);
     }
 
@@ -152,7 +153,7 @@ public final class OpeningRequest {
     }
 
     private void compare(String setting, long own, long inForce) {
-        if (own != inForce) {
+        if (own > 0 && own != inForce) {
             logOnce(
                     "does not use its " + setting + " of " + own,
                     "the operator's limit of " + inForce + " overrides it; see 'concord namespace list'");

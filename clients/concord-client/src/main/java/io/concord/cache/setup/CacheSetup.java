@@ -7,6 +7,7 @@ import static io.concord.settings.CacheSetting.MAX_SIZE;
 import static io.concord.settings.CacheSetting.PUT_AFTER_MISS;
 import static io.concord.settings.CacheSetting.TIME_TO_IDLE;
 import static io.concord.settings.CacheSetting.TIME_TO_LIVE;
+import static io.concord.settings.CacheSetting.VALUES;
 import static io.concord.settings.SettingSource.FRAMEWORK;
 import static io.concord.settings.SettingValue.DEFAULT;
 
@@ -30,17 +31,20 @@ public final class CacheSetup {
 
     private final SettingLayer sharedLimits;
     private final ExpiryRules expiry;
+    private final Retention retention;
     private final SettingLayer values;
 
     /** @param near has the default limit of local values */
     CacheSetup(CacheSources sources, NearSettings near, boolean isLocal) {
         this.sources = sources;
+        var adopted = sources.forValues(isLocal);
         this.isLocal = isLocal;
-        this.sharedLimits = SizeChoice.ofSharedValues(sources);
-        var chosen = ExpiryChoice.of(sources);
+        this.sharedLimits = SizeChoice.ofSharedValues(sources.forValues(false));
+        this.retention = chooseRetention();
+        var chosen = ExpiryChoice.of(adopted);
         // An entry in the cluster may be state, so the local preset gives it no expiry.
         this.expiryChoice = isLocal
-                ? chosen.forLocalValues(sources, ofPreset(TIME_TO_LIVE).filter(time -> !sources.isTimestamps()))
+                ? chosen.forLocalValues(adopted, ofPreset(TIME_TO_LIVE).filter(time -> !sources.isTimestamps()))
                 : chosen;
         this.expiry = expiryChoice.rules();
         var all = new HashMap<CacheSetting<?>, SettingValue<?>>();
@@ -48,7 +52,7 @@ public final class CacheSetup {
         all.keySet().removeAll(Set.of(TIME_TO_LIVE, TIME_TO_IDLE, EVICTABLE, MAX_ENTRIES, MAX_SIZE));
         this.values = new SettingLayer(all)
                 .with(expiryChoice.times())
-                .with(isLocal ? SizeChoice.ofLocalValues(sources, near) : sharedLimits);
+                .with(isLocal ? SizeChoice.ofLocalValues(adopted, near) : sharedLimits);
     }
 
     private <T> Optional<SettingValue<T>> resolve(CacheSetting<T> setting) {
@@ -75,12 +79,23 @@ public final class CacheSetup {
     }
 
     public Retention retention() {
+        return retention;
+    }
+
+    private Retention chooseRetention() {
         if (sources.sharedPreset().isPresent()) {
             return Retention.PUTS;
         }
         var evictable =
                 sharedLimits.get(EVICTABLE).or(() -> sources.layer(FRAMEWORK).get(EVICTABLE));
         return evictable.orElse(true) ? Retention.NONE : Retention.ENTRIES;
+    }
+
+    /** Returns whether the store may drop the loads of this cache, but not its puts. */
+    public boolean evictsOnlyLoads() {
+        return retention() == Retention.PUTS
+                && !sharedLimits.get(EVICTABLE).orElse(false)
+                && !sources.keepsAllEntries();
     }
 
     public <T> T get(CacheSetting<T> setting) {
@@ -98,6 +113,22 @@ public final class CacheSetup {
     /** Returns the settings of the cache's namespace. */
     public Eviction eviction() {
         return new Eviction(sharedLimits.get(EVICTABLE), sharedLimits.get(MAX_ENTRIES), sharedLimits.get(MAX_SIZE));
+    }
+
+    /**
+     * Like {@link #eviction}, but ends the limits of earlier starts that the application no longer sets. An application without a preset,
+     * a size and {@code evictable} may only use another application's cache, so it ends none.
+     */
+    public Eviction evictionToSend() {
+        var own = eviction();
+        boolean decides =
+                !own.equals(Eviction.UNSET) || (sources.ofPreset(VALUES).isPresent() && evictableIfEmpty());
+        return decides && get(VALUES).equals(CacheSetting.SHARED) && !sources.isIrreplaceable()
+                ? new Eviction(
+                        own.evictable(),
+                        Optional.of(own.maxEntries().orElse(0L)),
+                        Optional.of(own.maxBytes().orElse(0L)))
+                : own;
     }
 
     /** Returns whether a namespace without entries becomes evictable if {@link #eviction} leaves that open. */

@@ -1,5 +1,6 @@
 package io.concord.cache.setup;
 
+import static io.concord.settings.CacheSetting.EVICTABLE;
 import static io.concord.settings.CacheSetting.LOCAL;
 import static io.concord.settings.CacheSetting.MAX_ENTRIES;
 import static io.concord.settings.CacheSetting.MAX_SIZE;
@@ -104,9 +105,29 @@ public record CacheSources(
     /** Adds the settings with which Spring creates a cache. */
     public CacheSources createdByFramework(SettingLayer settings) {
         var own = with(FRAMEWORK, none -> settings);
-        return own.ofPreset(VALUES).isPresent() && !isIrreplaceable()
+        return own.ofPreset(VALUES).isPresent()
+                        && (!isIrreplaceable() || own.sharedPreset().isPresent())
                 ? own.with(OLD_CACHE, none -> client.ofOldCache())
                 : own;
+    }
+
+    /** Omits the old cache's settings unless they suit these values. A size or a time that was meant for copies would harm state. */
+    CacheSources forValues(boolean areLocal) {
+        boolean isState = keepsAllEntries() && sharedPreset().isEmpty();
+        return isState || (hadLocalValues() && !areLocal) ? with(OLD_CACHE, all -> SettingLayer.EMPTY) : this;
+    }
+
+    /** Returns whether the old cache was Caffeine. */
+    boolean hadLocalValues() {
+        return layer(OLD_CACHE).get(VALUES).equals(Optional.of(LOCAL));
+    }
+
+    /** Returns whether the application itself has set {@code evictable=false}. */
+    boolean keepsAllEntries() {
+        return !layer(ONE_CACHE)
+                .get(EVICTABLE)
+                .or(() -> layer(FRAMEWORK).get(EVICTABLE))
+                .orElse(true);
     }
 
     /** Sets the settings of a builder of local caches, in place of an earlier builder's. Only the properties that name this cache override them. */

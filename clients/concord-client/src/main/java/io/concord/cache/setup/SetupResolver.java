@@ -161,7 +161,6 @@ public final class SetupResolver {
     public void checkExpiry() {
         if (hasBothTimes()
                 && shared.expiryChoice.source() != CREATOR
-                && shared.expiryChoice.source() != OLD_CACHE
                 && !isLocal()
                 && !sources().client().isLocalByDefault()) {
             throw new InvalidSettingsException(
@@ -210,6 +209,14 @@ public final class SetupResolver {
                 && (!shared.isState()
                         || sources().ofOwnName().get(REFRESH_AFTER).isPresent())) {
             ignored("refresh-after", "its values are shared");
+        }
+        if (sources().hasExpiry(OLD_CACHE) && shared.expiryChoice.source() == null) {
+            ignored(
+                    "the expiry of "
+                            + (sources().hadLocalValues()
+                                    ? "spring.cache.caffeine.spec"
+                                    : "spring.cache.redis.time-to-live"),
+                    "its shared values may be state; set its time-to-live, or time-to-live=never to keep them");
         }
         warnOfSharedLimits();
         if (local.isPrivate() && sources().chosen(CONTENTS).isPresent()) {

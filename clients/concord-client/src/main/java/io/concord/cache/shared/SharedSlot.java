@@ -5,7 +5,6 @@ import io.concord.cache.operation.ClusterBackend;
 import io.concord.cache.operation.Content;
 import io.concord.cache.operation.EntryState;
 import io.concord.cache.operation.EntryStore;
-import io.concord.cache.operation.LoadedEntries;
 import io.concord.cache.operation.OperationResult;
 import io.concord.cache.operation.Step;
 import io.concord.cache.operation.WriteResult;
@@ -17,11 +16,13 @@ import io.concord.cache.store.Backend.ReadResult;
 import io.concord.cache.store.Caller;
 import io.concord.cache.store.Retention;
 import io.concord.cache.store.Scope;
+import io.concord.core.model.CacheTags;
 import io.concord.core.model.Key;
 import io.concord.core.model.Precondition;
 import io.concord.core.model.Tags;
 import io.concord.core.model.Value;
 import io.concord.jcache.api.RefusedException;
+import io.concord.jcache.codec.NullValues;
 import java.lang.reflect.Type;
 import java.util.Objects;
 import java.util.Set;
@@ -80,8 +81,8 @@ public record SharedSlot(
                 .thenApplyAsync(
                         found -> new ReadResult(
                                 found.entry()
-                                        .filter(LoadedEntries::isPut)
-                                        .map(put -> typed().decoded(name, put.value()))
+                                        .filter(CacheTags::isPut)
+                                        .map(put -> typed().decoded(put))
                                         .orElse(null),
                                 LoadOwner.UNDECIDED),
                         caller);
@@ -137,7 +138,7 @@ public record SharedSlot(
     @Override
     public CompletionStage<FillResult> fill(Object value, Set<String> tags, long stamp, boolean replacing) {
         var type = isResult ? Objects.requireNonNullElse(resultType, Object.class) : null;
-        return fill(value, encoded(value, tags, type), stamp, replacing);
+        return fill(value, encoded(value, replacing ? tags : entries().tagsOfLoad(tags), type), stamp, replacing);
     }
 
     private Content encoded(Object value, Set<String> tags, @Nullable Type type) {
@@ -161,11 +162,9 @@ public record SharedSlot(
         return entries()
                 .onceNotified(access.fill(name, fill, replacing ? Precondition.none() : Precondition.absent())
                         .thenCompose(written -> isUndecodable(written)
-                                ? access.fill(name, fill, written.before().unchanged())
-                                        .thenApply(replaced -> {
-                                            distrustTypeUnlessFits(content.value());
-                                            return replaced;
-                                        })
+                                ? entries()
+                                        .fillAfter(written.before(), access, name, fill, NullValues.isOne(value))
+                                        .whenComplete((replaced, failure) -> distrustTypeUnlessFits(content.value()))
                                 : CompletableFuture.completedFuture(written))
                         .thenApply(written -> {
                             if (!written.changed()) {
@@ -184,7 +183,7 @@ public record SharedSlot(
     }
 
     private void distrustTypeUnlessFits(Value loaded) {
-        cluster.activity().problem("a stored value does not fit the classes of this instance, and was replaced");
+        cluster.activity().problem("a stored value does not fit the classes of this instance");
         var store = typed().withUnreadableAsMiss();
         if (store.resultType() != null && store.decoded(name, loaded) == null) {
             cluster.distrust(store.resultType());

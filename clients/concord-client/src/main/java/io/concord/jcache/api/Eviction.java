@@ -3,7 +3,8 @@ package io.concord.jcache.api;
 import java.util.Optional;
 
 /**
- * Says whether a cache makes room by evicting entries, and at which size. An empty setting stays as it is in the cluster. The
+ * Says whether a cache makes room by evicting entries, and at which size. If all settings are empty, they stay as they are in the cluster.
+ * Otherwise an empty limit ends. The
  * operator's settings of the namespace override these, see {@code docs/shared/memory.md}.
  *
  * @param evictable if empty, a limit makes the cache evictable. A cache that is not evictable refuses writes at its limit

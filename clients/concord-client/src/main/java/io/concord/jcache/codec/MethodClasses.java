@@ -1,6 +1,8 @@
 package io.concord.jcache.codec;
 
 import java.lang.reflect.Type;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
@@ -29,16 +31,21 @@ public final class MethodClasses {
         }
     }
 
-    boolean contains(Class<?> type) {
+    /** Returns the declared classes, and their subtypes that were found so far. */
+    public Collection<Class<?>> all() {
         // A supplier stays in the queue until its classes count, so a concurrent caller reads it, too.
         for (var types = unread.peek(); types != null; types = unread.peek()) {
             classes.addAll(DeclaredTypes.ofMethods(types.get()));
             unread.remove(types);
         }
-        if (!DeclaredTypes.isOfJdk(type) && classes.stream().anyMatch(declared -> opens(declared, type))) {
+        return Collections.unmodifiableSet(classes);
+    }
+
+    boolean contains(Class<?> type) {
+        if (!DeclaredTypes.isOfJdk(type) && all().stream().anyMatch(declared -> opens(declared, type))) {
             classes.addAll(DeclaredTypes.ofMethods(List.of(type)));
         }
-        return classes.contains(type);
+        return all().contains(type);
     }
 
     private static boolean opens(Class<?> declared, Class<?> subtype) {

@@ -3,6 +3,7 @@ package io.concord.jcache.codec;
 import io.concord.core.model.Key;
 import io.concord.jcache.api.UnsupportedKeyException;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -82,6 +83,13 @@ public final class MethodKeys<K> {
                 return equal == key ? null : LongKeys.name(unrestricted.text(equal));
             });
         }
+        return names;
+    }
+
+    /** Returns the names of keys, also if this JVM may not read their classes. */
+    public Set<Key> namesOf(List<Object> keys) {
+        var names = new LinkedHashSet<Key>();
+        keys.forEach(key -> add(names, () -> LongKeys.name(unrestricted.text(key))));
         return names;
     }
 

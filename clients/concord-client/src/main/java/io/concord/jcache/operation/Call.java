@@ -4,12 +4,16 @@ import io.concord.cache.operation.Content;
 import io.concord.cache.operation.EntryState;
 import io.concord.cache.operation.EntryStore;
 import io.concord.cache.operation.OperationResult;
+import io.concord.cache.operation.Pipeline;
 import io.concord.cache.store.Caller;
+import io.concord.cache.store.Retention;
+import io.concord.cache.store.Stages;
 import io.concord.core.model.Key;
 import io.concord.core.model.Tags;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -85,6 +89,28 @@ public record Call<K, V>(
 
     Content encoded(Key name, K key, V value, Tags tags) {
         return wiring.entries().encoded(name, key, value, wiring.entries().tagsOfPut(tags), null);
+    }
+
+    /** Returns the encoded value of the loader. Only read-through can repeat a load, so without it the store keeps the value. */
+    public Content loaded(Key name, K key, V value) {
+        var entries = wiring.entries();
+        var tags = wiring.readsThrough() ? Tags.of(entries.tagsOfLoad(Set.of())) : Tags.NONE;
+        return entries.encoded(name, key, value, tags, null);
+    }
+
+    /** Runs a put. If the cache refuses it, the source may have changed all the same, so {@code preset=shared} removes the keys' loads. */
+    <R> CompletionStage<R> removingLoadsIfRefused(Collection<? extends K> keys, Supplier<CompletionStage<R>> put) {
+        if (!wiring.loader().isConfigured()
+                || wiring.writer().isConfigured()
+                || wiring.entries().setup().get().retention() != Retention.PUTS) {
+            return put.get();
+        }
+        var names = keys.stream().map(this::name).toList();
+        return Stages.of(put)
+                .exceptionallyCompose(failure -> Stages.isOutage(failure)
+                        ? CompletableFuture.failedFuture(failure)
+                        : Pipeline.each(names, name -> wiring.entries().removeLoad(name, where))
+                                .thenCompose(removed -> CompletableFuture.failedFuture(failure)));
     }
 
     /** Returns whether the store alone can decide a conditional change, because the client does not need to know the entry. */

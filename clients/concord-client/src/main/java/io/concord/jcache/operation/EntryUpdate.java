@@ -153,7 +153,9 @@ final class EntryUpdate<V, R> {
         }
         if (step instanceof Step.Fill fill) {
             // A value that was loaded too late is dropped.
-            return access.fill(key, fill, state.unchanged())
+            return call.wiring()
+                    .entries()
+                    .fillAfter(state, access, key, fill, false)
                     .thenApply(written -> !written.changed() && written.before().revision() == state.revision()
                             ? new WriteResult<>(true, 0, 0, state)
                             : written);

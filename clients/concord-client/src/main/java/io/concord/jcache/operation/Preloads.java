@@ -5,7 +5,6 @@ import io.concord.cache.operation.OperationResult;
 import io.concord.cache.operation.Pipeline;
 import io.concord.cache.operation.Step;
 import io.concord.core.model.Precondition;
-import io.concord.core.model.Tags;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -77,7 +76,8 @@ public record Preloads<K, V>(Call<K, V> call) {
     }
 
     private CompletionStage<OperationResult<Boolean>> replaced(K key, V value, boolean present, long stamp) {
-        var entry = new Writes<>(call).encoded(key, value);
+        var name = call.name(key);
+        var entry = new Writes.Encoded<>(key, name, call.loaded(name, key, value));
         var rules = call.wiring().expiry();
         var expiry = rules.isFixed()
                 ? Optional.of(rules.fixedForWrite())
@@ -101,14 +101,14 @@ public record Preloads<K, V>(Call<K, V> call) {
         return call.wiring()
                 .expiry()
                 .forCreation()
-                .map(expiry -> call.access()
-                        .fill(
+                .map(expiry -> call.wiring()
+                        .entries()
+                        .fillAfter(
+                                miss,
+                                call.access(),
                                 name,
-                                new Step.Fill(
-                                        call.wiring().entries().encoded(name, key, value, Tags.NONE, null),
-                                        expiry,
-                                        stamp),
-                                miss.unchanged())
+                                new Step.Fill(call.loaded(name, key, value), expiry, stamp),
+                                false)
                         .thenApply(written -> written.as(true)))
                 .orElseGet(() -> CompletableFuture.completedFuture(OperationResult.unchanged(true)));
     }

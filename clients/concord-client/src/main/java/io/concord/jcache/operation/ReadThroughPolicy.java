@@ -1,15 +1,17 @@
 package io.concord.jcache.operation;
 
+import io.concord.cache.operation.CacheEntries;
 import io.concord.cache.operation.OpeningRequest;
 import io.concord.core.model.InvalidValueException;
 import io.concord.core.model.Namespace;
 import io.concord.core.protocol.ErrorCode;
+import io.concord.jcache.api.RefusedException;
 import io.concord.jcache.api.ResultPolicy;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Lets a read return its loaded value if the cache has no room for it. All other failures reach the caller. */
+/** Lets a read return its loaded value if the cache has no room for it, or keeps a put in its place. All other failures reach the caller. */
 public final class ReadThroughPolicy implements ResultPolicy {
     private static final System.Logger LOG = System.getLogger(ReadThrough.class.getName());
 
@@ -22,7 +24,9 @@ public final class ReadThroughPolicy implements ResultPolicy {
 
     @Override
     public void notStored(Throwable failure) {
-        if (!lacksRoom(failure)) {
+        boolean keepsPut =
+                failure instanceof RefusedException refused && refused.code().equals(CacheEntries.PUT_UNREADABLE);
+        if (!keepsPut && !lacksRoom(failure)) {
             throw new CompletionException(failure);
         }
         long minute = TimeUnit.NANOSECONDS.toMinutes(System.nanoTime());

@@ -10,6 +10,7 @@ import io.concord.core.model.Key;
 import io.concord.core.model.Precondition;
 import io.concord.core.model.Tags;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +32,10 @@ public record Writes<K, V>(Call<K, V> call) {
 
     /** Creates or replaces an entry. The tags replace all its earlier ones. */
     public CompletionStage<Boolean> put(K key, V value, Tags tags) {
+        return call.removingLoadsIfRefused(Collections.singleton(key), () -> putOne(key, value, tags));
+    }
+
+    private CompletionStage<Boolean> putOne(K key, V value, Tags tags) {
         long since = System.nanoTime();
         var entry = encoded(key, value, tags);
         var miss = call.wiring().misses().take(key);
@@ -55,6 +60,10 @@ public record Writes<K, V>(Call<K, V> call) {
      * exception.
      */
     public CompletionStage<Long> putAll(Map<? extends K, ? extends V> entries) {
+        return call.removingLoadsIfRefused(entries.keySet(), () -> putEach(entries));
+    }
+
+    private CompletionStage<Long> putEach(Map<? extends K, ? extends V> entries) {
         long since = System.nanoTime();
         var encoded = new ArrayList<Encoded<K>>(entries.size());
         entries.forEach((key, value) -> encoded.add(encoded(key, value)));
@@ -82,6 +91,10 @@ public record Writes<K, V>(Call<K, V> call) {
 
     /** Stores a value. Completes with the previous entry. */
     public CompletionStage<EntryState<V>> getAndPut(K key, V value) {
+        return call.removingLoadsIfRefused(Collections.singleton(key), () -> exchange(key, value));
+    }
+
+    private CompletionStage<EntryState<V>> exchange(K key, V value) {
         long since = System.nanoTime();
         var entry = encoded(key, value);
         var statistics = call.wiring().statistics();

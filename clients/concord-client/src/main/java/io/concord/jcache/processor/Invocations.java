@@ -84,8 +84,7 @@ public record Invocations<K, V>(Call<K, V> call) {
             case LOADED ->
                 decision(
                         expiry.forCreation()
-                                .<Step>map(
-                                        term -> new Step.Fill(call.encoded(name, key, entry.getValue()), term, stamp))
+                                .<Step>map(term -> new Step.Fill(call.loaded(name, key, entry.getValue()), term, stamp))
                                 .orElseGet(() -> Step.remove(state)),
                         returned,
                         state,

@@ -103,7 +103,7 @@ public final class CacheUse {
             synchronized (use) {
                 use.here = use.here.plus(more);
                 use.unreported = use.unreported.plus(more);
-                for (int hash : space.isEvictable() ? found : List.<Integer>of()) {
+                for (int hash : isEvictable(space) ? found : List.<Integer>of()) {
                     use.popularity.use(hash, space.entries());
                     if (use.unreportedKeys.size() < REPORTED_KEYS_MAX) {
                         use.unreportedKeys.add(hash);
@@ -113,10 +113,14 @@ public final class CacheUse {
         });
     }
 
-    /** Records a write, which every member sees in the log. Returns whether the namespace is evictable. */
+    private boolean isEvictable(NamespaceSummary space) {
+        return space.isEvictable() || view.get().evictable(space.namespace()).count() > 0;
+    }
+
+    /** Records a write, which every member sees in the log. Returns whether the namespace can make room. */
     public boolean written(EntryName at) {
         forgetMiss(at);
-        var cache = view.get().namespace(at.namespace()).filter(NamespaceSummary::isEvictable);
+        var cache = view.get().namespace(at.namespace()).filter(this::isEvictable);
         cache.ifPresent(space -> popularity(at.namespace()).use(at.key().fingerprint(), space.entries()));
         return cache.isPresent();
     }

@@ -4,9 +4,8 @@ import io.concord.core.command.Command;
 import io.concord.core.model.CacheKeys;
 import io.concord.core.model.Entry;
 import io.concord.core.model.Key;
-import io.concord.core.model.KeyRange;
 import io.concord.core.model.Namespace;
-import io.concord.core.state.EntryRange;
+import io.concord.core.state.EvictableEntries;
 import io.concord.core.state.KeyspaceView;
 import io.concord.core.state.NamespaceSummary;
 import java.util.ArrayList;
@@ -52,9 +51,9 @@ public final class EvictionPolicy {
         }
 
         /** Returns how many entries of average size the next command removes. */
-        int victimsIn(NamespaceSummary cache) {
+        int victimsIn(EvictableEntries cache) {
             double part = Math.max((double) bytes / cache.bytes(), (double) memoryBytes / cache.memoryBytes());
-            return (int) Math.min(Command.Evict.KEYS_MAX, Math.max(entries, (long) Math.ceil(part * cache.entries())));
+            return (int) Math.min(Command.Evict.KEYS_MAX, Math.max(entries, (long) Math.ceil(part * cache.count())));
         }
     }
 
@@ -76,9 +75,12 @@ public final class EvictionPolicy {
      * @param nowMillis since the epoch
      */
     public List<Command.Evict> choose(KeyspaceView view, long limitBytes, long nowMillis) {
-        var caches =
-                view.namespaces().stream().filter(NamespaceSummary::isEvictable).toList();
-        long shareBytes = share(caches, MemoryShares.of(view, limitBytes).cachesMax());
+        var caches = view.namespaces().stream()
+                .filter(space -> view.evictable(space.namespace()).count() > 0)
+                .toList();
+        long shareBytes = share(
+                caches.stream().map(cache -> view.evictable(cache.namespace())),
+                MemoryShares.of(view, limitBytes).cachesMax());
         var commands = new ArrayList<Command.Evict>();
         var stillRecalled = new HashMap<Namespace, List<Key>>();
         for (var cache : caches) {
@@ -86,7 +88,7 @@ public final class EvictionPolicy {
             var excess = new Excess(
                     above(cache.entries(), limits.entriesMax()),
                     above(cache.bytes(), limits.bytesMax()),
-                    above(cache.memoryBytes(), shareBytes));
+                    above(view.evictable(cache.namespace()).memoryBytes(), shareBytes));
             if (excess.exists()) {
                 var name = cache.namespace();
                 var victims = victims(view, cache, excess);
@@ -108,11 +110,8 @@ public final class EvictionPolicy {
     }
 
     /** Returns the memory that each cache may use, so that all fit and small ones stay whole; 0 if all fit as they are. */
-    private static long share(List<NamespaceSummary> caches, long totalBytes) {
-        var sizes = caches.stream()
-                .mapToLong(NamespaceSummary::memoryBytes)
-                .sorted()
-                .toArray();
+    private static long share(Stream<EvictableEntries> caches, long totalBytes) {
+        var sizes = caches.mapToLong(EvictableEntries::memoryBytes).sorted().toArray();
         long left = totalBytes;
         for (int i = 0; i < sizes.length; i++) {
             long share = left / (sizes.length - i);
@@ -129,20 +128,21 @@ public final class EvictionPolicy {
     }
 
     private List<Key> victims(KeyspaceView view, NamespaceSummary cache, Excess excess) {
-        int count = excess.victimsIn(cache);
+        var evictable = view.evictable(cache.namespace());
+        int count = excess.victimsIn(evictable);
         var popularity = use.popularity(cache.namespace());
         var name = cache.namespace();
         var earlier = recalled.getOrDefault(name, List.of());
         // A dead client must not stop the eviction, so only one recall is open at a time.
         boolean mayRecall = earlier.stream().noneMatch(key -> view.loans().isRecalled(name, key));
-        var sampled = sample(
-                        view.range(cache.namespace(), KeyRange.ALL), Math.max(SAMPLES_MIN, count * SAMPLES_PER_VICTIM))
+        var sampled = sample(evictable, Math.max(SAMPLES_MIN, count * SAMPLES_PER_VICTIM))
                 .filter(entry -> !entry.key().text().startsWith(CacheKeys.MARK_PREFIX))
                 .filter(entry -> mayRecall || !view.loans().isLent(name, entry.key()))
                 .map(entry -> new Candidate(entry, popularity.of(entry.key())))
                 .sorted(Candidate.WORST_FIRST)
                 .map(Candidate::entry);
         var worst = Stream.concat(earlier.stream().flatMap(key -> view.get(name, key).stream()), sampled)
+                .filter(entry -> evictable.covers(entry.tags()))
                 .limit(count)
                 .iterator();
         var keys = new LinkedHashSet<Key>();
@@ -157,10 +157,12 @@ public final class EvictionPolicy {
     }
 
     /** Divides the entries into equal parts, and returns a random entry of each. */
-    private Stream<Entry> sample(EntryRange entries, int size) {
+    private Stream<Entry> sample(EvictableEntries entries, int size) {
+        var byPosition = entries.byPosition();
         long count = entries.count();
         int parts = (int) Math.min(size, count);
         return IntStream.range(0, parts)
-                .mapToObj(part -> entries.at((int) random.nextLong(count * part / parts, count * (part + 1) / parts)));
+                .mapToObj(part ->
+                        byPosition.apply((int) random.nextLong(count * part / parts, count * (part + 1) / parts)));
     }
 }

@@ -1,9 +1,9 @@
 package io.concord.server.service.cache;
 
 import io.concord.core.model.CacheKeys;
-import io.concord.core.model.EntryName;
 import io.concord.core.model.Evictable;
 import io.concord.core.model.FrameworkCaches;
+import io.concord.core.model.Namespace;
 import io.concord.core.operation.DataOperation;
 import io.concord.core.operation.Operation;
 import io.concord.core.operation.Transaction;
@@ -11,7 +11,8 @@ import io.concord.core.state.KeyspaceView;
 import io.concord.core.state.NamespaceSummary;
 
 /**
- * Measures the puts into <i>kept</i> caches, which an application has opened with {@code evictable=false}. Plain entries and the
+ * Measures the puts into <i>kept</i> caches: those that an application has opened with {@code evictable=false}, and the cache
+ * {@code default}. Evictable loads do not count, because they give way. Plain entries and the
  * {@linkplain FrameworkCaches state of frameworks} do not count, because the caches leave room for them.
  */
 public final class KeptCaches {
@@ -25,9 +26,7 @@ public final class KeptCaches {
                     .mapToLong(step -> growthBytes(step, view))
                     .sum();
         }
-        return unwrapped(operation) instanceof DataOperation.Put put && contains(put.at(), view)
-                ? addedBytes(put, view)
-                : 0;
+        return unwrapped(operation) instanceof DataOperation.Put put && contains(put, view) ? addedBytes(put, view) : 0;
     }
 
     /** Returns whether an operation stores only entries of kept caches that exist and do not grow. */
@@ -36,7 +35,7 @@ public final class KeptCaches {
             return transaction.steps().filter(Operation::grows).allMatch(step -> onlyOverwrites(step, view));
         }
         return unwrapped(operation) instanceof DataOperation.Put put
-                && contains(put.at(), view)
+                && contains(put, view)
                 && addedBytes(put, view) == 0;
     }
 
@@ -45,15 +44,26 @@ public final class KeptCaches {
     }
 
     private static long addedBytes(DataOperation.Put put, KeyspaceView view) {
-        long before = view.get(put.at()).map(NamespaceSummary::memoryBytesOf).orElse(0L);
+        var evictable = view.evictable(put.at().namespace());
+        long before = view.get(put.at())
+                .filter(entry -> !evictable.covers(entry.tags()))
+                .map(NamespaceSummary::memoryBytesOf)
+                .orElse(0L);
         return Math.max(0, NamespaceSummary.memoryBytesOf(put) - before);
     }
 
-    private static boolean contains(EntryName at, KeyspaceView view) {
+    private static boolean contains(DataOperation.Put put, KeyspaceView view) {
+        var at = put.at();
         return CacheKeys.contains(at.key())
-                && view.namespace(at.namespace())
-                        .filter(space -> space.eviction().byApplication() == Evictable.NO && !space.isEvictable())
-                        .isPresent()
+                && isKept(at.namespace(), view)
+                && !view.evictable(at.namespace()).covers(put.tags())
                 && !FrameworkCaches.hasState(at.namespace().name());
+    }
+
+    private static boolean isKept(Namespace cache, KeyspaceView view) {
+        return (cache.equals(Namespace.DEFAULT) && view.isOpenedAsCache(cache))
+                || view.namespace(cache)
+                        .filter(space -> space.eviction().byApplication() == Evictable.NO)
+                        .isPresent();
     }
 }

@@ -8,7 +8,7 @@ import io.concord.core.state.KeyspaceView;
  * writes seldom wait for room. All numbers are bytes.
  *
  * @param used by the whole state, with caches and history
- * @param caches used by evictable namespaces
+ * @param caches used by evictable namespaces, and by the evictable loads of other caches
  */
 public record MemoryShares(long limit, long used, long caches, long history) {
     private static final double CACHES_END = Thresholds.MEMORY_PERCENT_CACHES_END / 100.0;

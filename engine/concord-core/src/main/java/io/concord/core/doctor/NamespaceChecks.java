@@ -34,7 +34,10 @@ final class NamespaceChecks {
                 .filter(space -> looksLikeCache(space, view))
                 .toList();
         return Stream.of(
-                        largestFirst.stream().flatMap(space -> full(space).stream()),
+                        largestFirst.stream()
+                                .filter(space ->
+                                        view.evictable(space.namespace()).count() == 0)
+                                .flatMap(space -> full(space).stream()),
                         caches.isEmpty() ? Stream.<Finding>empty() : Stream.of(suggestion(caches)),
                         overridden(view))
                 .flatMap(findings -> findings)

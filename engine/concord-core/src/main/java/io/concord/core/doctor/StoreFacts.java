@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 /**
  * The facts about the stored data, which one member reports for all.
  *
- * @param evictableBytes memory of the evictable namespaces
+ * @param evictableBytes memory of the entries that the store may drop
  * @param namespaces the findings of {@link Check#NAMESPACE}
  */
 public record StoreFacts(long evictableBytes, List<Finding> namespaces) {

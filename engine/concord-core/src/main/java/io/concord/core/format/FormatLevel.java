@@ -29,6 +29,9 @@ public final class FormatLevel {
     /** The level from which backups have Concord's own tokens, and members tell each other which tokens expire soon. */
     public static final int SEVENTH = 7;
 
+    /** The level from which the loaded values of a cache make room, even if its namespace is not evictable. */
+    public static final int EIGHTH = 8;
+
     /** The highest level that fits into its field in the formats. */
     public static final int MAX = 0xFFFF;
 

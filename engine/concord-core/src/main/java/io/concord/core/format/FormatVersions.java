@@ -78,6 +78,15 @@ public final class FormatVersions {
                     Format.SNAPSHOT_FILE, 2,
                     Format.LOG_SEGMENT, 2,
                     Format.RAFT_MESSAGE, 2,
+                    Format.PEER_MESSAGE, 1),
+            // Level 8
+            Map.of(
+                    Format.COMMAND, 6,
+                    Format.REPLY, 2,
+                    Format.SNAPSHOT, 8,
+                    Format.SNAPSHOT_FILE, 2,
+                    Format.LOG_SEGMENT, 2,
+                    Format.RAFT_MESSAGE, 2,
                     Format.PEER_MESSAGE, 1)));
 
     private final List<Map<Format, Integer>> levels;

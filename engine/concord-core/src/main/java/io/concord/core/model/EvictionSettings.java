@@ -39,6 +39,11 @@ public record EvictionSettings(
         return evictable() == Evictable.YES;
     }
 
+    /** Returns whether only the entries with {@link CacheTags#LOAD} make room. An application that keeps its loads omits that tag. */
+    public boolean evictsOnlyLoads() {
+        return !isEvictable() && byOperator != Evictable.NO;
+    }
+
     /** A restore drops entries without {@link CacheKeys} only if the operator has made them evictable. */
     public boolean restoreDropsPlainEntries() {
         return byOperator == Evictable.YES;

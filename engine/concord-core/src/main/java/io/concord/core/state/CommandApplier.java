@@ -130,18 +130,16 @@ final class CommandApplier implements Command.Handler<Transition> {
     @Override
     public Transition evict(Command.Evict evict) {
         var draft = ownDraft();
-        var space = draft.contents().space(evict.namespace());
+        var evictable = before.evictable(evict.namespace());
         var chosen = PersistentMap.<Key, Entry>empty();
         var lent = new ArrayList<Key>();
-        if (space != null && space.isEvictable()) {
-            for (var key : evict.keys()) {
-                var entry = space.entries().get(key);
-                if (entry != null && entry.revision() <= evict.revision()) {
-                    if (before.loans().isLent(evict.namespace(), key)) {
-                        lent.add(key);
-                    } else {
-                        chosen = chosen.put(entry.key(), entry);
-                    }
+        for (var key : evict.keys()) {
+            var entry = before.get(evict.namespace(), key).orElse(null);
+            if (entry != null && entry.revision() <= evict.revision() && evictable.covers(entry.tags())) {
+                if (before.loans().isLent(evict.namespace(), key)) {
+                    lent.add(key);
+                } else {
+                    chosen = chosen.put(entry.key(), entry);
                 }
             }
         }

@@ -11,11 +11,18 @@ import org.jspecify.annotations.Nullable;
  *
  * @param tagCount the number of tags of all entries; a tag counts once for each entry that has it
  * @param evictableBytes approximate memory of the evictable namespaces
+ * @param loadedBytes approximate memory of the loaded values in the namespaces that evict only those
  */
 record Contents(
-        PersistentMap<Namespace, Space> spaces, long entryCount, long tagCount, long bytes, long evictableBytes) {
+        PersistentMap<Namespace, Space> spaces,
+        long entryCount,
+        long tagCount,
+        long bytes,
+        long evictableBytes,
+        long loadedBytes) {
     static final Contents EMPTY = new Contents(
             PersistentMap.<Namespace, Space>empty().put(Namespace.DEFAULT, Space.empty(NamespaceSettings.NONE)),
+            0,
             0,
             0,
             0,
@@ -50,7 +57,14 @@ record Contents(
                 entryCount + sizeOf(after) - sizeOf(before),
                 tagCount + tagsOf(after) - tagsOf(before),
                 bytes + bytesOf(after) - bytesOf(before),
-                evictableBytes + evictableOf(after) - evictableOf(before));
+                evictableBytes + evictableOf(after) - evictableOf(before),
+                loadedBytes + loadedOf(after) - loadedOf(before));
+    }
+
+    private static long loadedOf(@Nullable Space space) {
+        return space != null && space.eviction().evictsOnlyLoads()
+                ? space.sizes().loaded().memoryBytes()
+                : 0;
     }
 
     private static long evictableOf(@Nullable Space space) {

@@ -14,6 +14,7 @@ import io.concord.core.model.EntryName;
 import io.concord.core.model.Key;
 import io.concord.core.model.KeyRange;
 import io.concord.core.model.Namespace;
+import io.concord.core.model.NamespaceSettings;
 import io.concord.core.model.RequestId;
 import io.concord.core.model.Tags;
 import io.concord.core.model.Token;
@@ -257,9 +258,18 @@ public final class KeyspaceView {
                 + state.restores().memoryBytes();
     }
 
-    /** Returns the part of {@link #memoryBytes()} that evictable namespaces use. */
+    /** Returns the part of {@link #memoryBytes()} that the {@link EvictableEntries} of all namespaces use. */
     public long evictableBytes() {
-        return state.contents().evictableBytes();
+        var contents = state.contents();
+        return contents.evictableBytes() + (state.history().level() >= FormatLevel.EIGHTH ? contents.loadedBytes() : 0);
+    }
+
+    /** A namespace that does not exist counts as a new one. */
+    public EvictableEntries evictable(Namespace namespace) {
+        var space = state.contents().space(namespace);
+        return new EvictableEntries(
+                space == null ? Space.empty(NamespaceSettings.NONE) : space,
+                state.history().level());
     }
 
     /** Returns the progress of the restore; empty if there is none. */

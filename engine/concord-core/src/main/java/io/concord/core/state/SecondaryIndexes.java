@@ -51,8 +51,13 @@ record SecondaryIndexes(
 
     /** Returns the entries with a tag in ascending order of keys. */
     List<Entry> tagged(Tag tag) {
-        return values(byTag.dropWhile(tagged -> tagged.tag().compareTo(tag) < 0)
-                .takeWhile(tagged -> tagged.tag().equals(tag)));
+        return values(withTag(tag));
+    }
+
+    /** Like {@link #tagged}, but copies no entries. */
+    PersistentMap<Tagged, Entry> withTag(Tag tag) {
+        return byTag.dropWhile(tagged -> tagged.tag().compareTo(tag) < 0)
+                .takeWhile(tagged -> tagged.tag().equals(tag));
     }
 
     /** Returns the number of tags of all entries. A tag counts once for each entry that has it. */

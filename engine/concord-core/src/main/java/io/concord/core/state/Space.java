@@ -2,6 +2,7 @@ package io.concord.core.state;
 
 import io.concord.core.format.Utf8;
 import io.concord.core.model.CacheKeys;
+import io.concord.core.model.CacheTags;
 import io.concord.core.model.Entry;
 import io.concord.core.model.EvictionSettings;
 import io.concord.core.model.Key;
@@ -130,15 +131,11 @@ final class Space {
                 head,
                 entries.put(entry.key(), entry),
                 indexes.with(entry, previous),
-                sizes.plus(entry.key(), Size.of(entry).minus(Size.of(previous))));
+                sizes.minus(previous).plus(entry));
     }
 
     Space remove(Entry entry) {
-        return new Space(
-                head,
-                entries.remove(entry.key()),
-                indexes.without(entry),
-                sizes.plus(entry.key(), Size.ZERO.minus(Size.of(entry))));
+        return new Space(head, entries.remove(entry.key()), indexes.without(entry), sizes.minus(entry));
     }
 
     /** Returns the entries of a key range. Copies no entries. */
@@ -151,6 +148,11 @@ final class Space {
         return sizes.plain().entries() == 0
                 ? entries
                 : CacheKeys.RANGES.stream().map(this::in).reduce(PersistentMap.empty(), PersistentMap::followedBy);
+    }
+
+    /** Returns the entries with {@link CacheTags#LOAD}. Copies no entries. */
+    PersistentMap<?, Entry> loaded() {
+        return indexes.withTag(CacheTags.LOAD);
     }
 
     /** Returns the entries with a tag, in time linear in their number. */

@@ -237,6 +237,7 @@ abstract class StepApplier implements DataOperation.Handler<Outcome> {
      * Returns the refusal of a write that would exceed a limit of the namespace, or null. An entry may always shrink, even if the
      * namespace is above its limit. An evictable namespace takes every entry that fits alone: the leader then makes room.
      * From level 4 on, the limits of an application neither count nor refuse plain entries of the default namespace.
+     * From level 8 on, evictable loads do not count, because the leader drops them.
      */
     static @Nullable Refusal quotaRefusal(Draft draft, EntryName at, Value value, Tags tags) {
         var space = draft.entries().space(at.namespace());
@@ -247,9 +248,12 @@ abstract class StepApplier implements DataOperation.Handler<Outcome> {
                 && (settings.bytesMax() == 0 || Space.bytesOf(at.key(), value, tags) <= settings.bytesMax())) {
             return null;
         }
-        var previous = draft.entries().get(at);
-        var forOperator = space.sizes().all();
-        var forApplication = separates ? space.sizes().cached() : space.sizes().all();
+        var evictable = new EvictableEntries(space, draft.entries().formatLevel());
+        var loads = space.isEvictable() ? Size.ZERO : evictable.size();
+        var found = draft.entries().get(at);
+        var previous = found != null && !space.isEvictable() && evictable.covers(found.tags()) ? null : found;
+        var forOperator = space.sizes().all().minus(loads);
+        var forApplication = separates ? space.sizes().cached().minus(loads) : forOperator;
         long entries = (space.settings().entriesMax() > 0 ? forOperator : forApplication).entries();
         long bytes = (space.settings().bytesMax() > 0 ? forOperator : forApplication).bytes();
         if (settings.entriesMax() > 0 && previous == null && entries >= settings.entriesMax()) {

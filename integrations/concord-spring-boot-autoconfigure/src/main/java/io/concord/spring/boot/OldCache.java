@@ -58,6 +58,7 @@ final class OldCache {
                 .equalsIgnoreCase("local");
         if (!spec.isBlank() && (isLocal || time.isBlank())) {
             Stream.of(spec.split(",", -1)).map(String::strip).forEach(this::adoptOption);
+            settings.put("values", "local");
             origin = CAFFEINE_SPEC;
         } else {
             // Redis takes zero or less for no expiry.

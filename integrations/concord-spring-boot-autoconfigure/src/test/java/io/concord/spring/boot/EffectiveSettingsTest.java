@@ -66,7 +66,13 @@ class EffectiveSettingsTest {
                 "cache.preset=shared | redis.time-to-live=1000 | time-to-live | 1s (spring.cache.redis.time-to-live)",
                 "cache.preset=local | redis.time-to-live=0 | time-to-live | never (spring.cache.redis.time-to-live)",
                 "cache.preset=local | caffeine.spec=maximumSize=500, expireAfterAccess=60s | time-to-idle | 1m (spring.cache.caffeine.spec)",
-                "cache.preset=shared | caffeine.spec=recordStats,maximumSize=500 | max-entries | 500 (spring.cache.caffeine.spec)",
+                "cache.preset=local | caffeine.spec=recordStats,maximumSize=500 | max-entries | 500 (spring.cache.caffeine.spec)",
+                "cache.preset=shared | caffeine.spec=maximumSize=500 | max-entries | 0 (default)",
+                "cache.caches.books.preset=shared | caffeine.spec=expireAfterWrite=1s | time-to-live | never (default)",
+                "cache.caches.books.values=shared | caffeine.spec=maximumSize=500 | max-entries | 0 (default)",
+                "cache.caches.books.evictable=false | caffeine.spec=maximumSize=500 | max-entries | 0 (default)",
+                "cache.caches.books.evictable=false | caffeine.spec=expireAfterAccess=1s | time-to-idle | never (default)",
+                "cache.caches.books.evictable=false | redis.time-to-live=1s | time-to-live | never (default)",
                 "client.caches.*.time-to-live=5m | caffeine.spec=expireAfterWrite=PT1S | time-to-live | 5m (concord.client.caches.*.time-to-live)",
                 "cache.preset=none | redis.time-to-live=1s | time-to-live | never (default)"
             })

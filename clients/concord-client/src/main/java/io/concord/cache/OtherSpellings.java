@@ -1,0 +1,69 @@
+package io.concord.cache;
+
+import io.concord.cache.operation.ClusterBackend;
+import io.concord.cache.operation.OpeningRequest;
+import io.concord.cache.operation.WriteResult;
+import io.concord.cache.store.Retention;
+import io.concord.cache.store.Scope;
+import io.concord.core.model.Key;
+import io.concord.core.model.Precondition;
+import io.concord.core.protocol.ErrorCode;
+import io.concord.jcache.codec.KeySpellings;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+
+/**
+ * The entries that a change with {@code preset=shared} removes beside that of its own key, see {@link KeySpellings}. An eviction removes
+ * them all. A put removes only loads, because a released program may use {@code 7L} and {@code "7"} for different puts.
+ */
+record OtherSpellings(ClusterBackend cluster, KeySpellings spellings) {
+    /** A writer would not see these removals. */
+    private boolean apply() {
+        return cluster.retention() == Retention.PUTS && !cluster.integration().hasWriter();
+    }
+
+    void noteRead(Object key) {
+        if (apply()) {
+            spellings.noteRead(key);
+        }
+    }
+
+    /** Each name costs a write. So a put has only the names that this instance's reads suggest. */
+    Set<Key> names(Object key, boolean isPut) {
+        if (!apply()) {
+            return Set.of();
+        }
+        return cluster.names(isPut ? spellings.inUse(key) : spellings.all(key));
+    }
+
+    /** Sends a change and these removals in one request. Completes with whether any of them has found an entry. */
+    CompletionStage<Boolean> removeWith(
+            TransactionalCall call, Object key, boolean isPut, Supplier<CompletionStage<Boolean>> change) {
+        var names = names(key, isPut);
+        if (names.isEmpty()) {
+            return change.get();
+        }
+        return cluster.requests().connection().together(() -> {
+            var found = change.get();
+            for (var name : names) {
+                found = found.thenCombine(call.evictAlias(name, () -> remove(name, isPut)), Boolean::logicalOr);
+            }
+            return found;
+        });
+    }
+
+    /** Completes with whether an eviction has found an entry. A token need not have permissions for keys that its application never names. */
+    private CompletionStage<Boolean> remove(Key name, boolean isPut) {
+        var removed = isPut
+                ? cluster.discard(new Scope.One(name)).thenApply(done -> false)
+                : cluster.entries()
+                        .on(cluster.steps())
+                        .delete(name, Precondition.none(), false)
+                        .thenApply(WriteResult::changed);
+        return removed.exceptionallyCompose(failure -> OpeningRequest.isRefused(failure, ErrorCode.FORBIDDEN)
+                ? CompletableFuture.completedFuture(false)
+                : CompletableFuture.failedFuture(failure));
+    }
+}

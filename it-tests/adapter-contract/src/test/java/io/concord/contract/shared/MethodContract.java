@@ -1,0 +1,93 @@
+package io.concord.contract.shared;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.cache.interceptor.SimpleKey;
+
+/** The further rules for cached methods. One method of the application must declare {@link TimeUnit}. */
+abstract class MethodContract extends SharedContract {
+    private static final UUID ID = UUID.fromString("5f0c2a9e-7b1d-4c3a-9e55-0a1b2c3d4e5f");
+
+    @Test
+    final void an_eviction_reaches_the_keys_with_the_same_text() {
+        var reader = start();
+        var writer = start();
+        List<List<Object>> groups = List.of(
+                List.of(7L, 7, "7"),
+                List.of(ID, ID.toString()),
+                List.of(TimeUnit.DAYS, "DAYS"),
+                List.of(List.of(7L, "de"), List.of("7", "de")),
+                List.of(new SimpleKey(7L, 1), new SimpleKey(7, "1")));
+
+        for (var group : groups) {
+            for (var evicted : group) {
+                group.forEach(key -> reader.put(key, "stale"));
+                writer.evict(evicted);
+                assertThat(group)
+                        .as("after the eviction of %s", evicted.getClass())
+                        .map(reader::read)
+                        .containsOnly("old");
+            }
+        }
+    }
+
+    @Test
+    final void an_eviction_spares_the_keys_with_another_text() {
+        var cache = start();
+        cache.put(7, "tea");
+
+        List.<Object>of("07", "+7", 7.0, (1L << 32) + 7).forEach(cache::evict);
+
+        assertThat(cache.read(7)).isEqualTo("tea");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    final void a_put_removes_the_loads_with_the_same_text_but_no_put(boolean byReader) {
+        var reader = start();
+        reader.put(7, "tea");
+        reader.load(7);
+        reader.load(7L);
+        source.row = "new";
+
+        (byReader ? reader : start()).put("7", "new");
+
+        assertThat(reader.read(7L)).isEqualTo("new");
+        assertThat(reader.read(7)).isEqualTo("tea");
+    }
+
+    /** With {@code evictable=false}, a load has no mark, like that of an earlier client. */
+    @ParameterizedTest
+    @ValueSource(strings = {"preset=shared", "evictable=false"})
+    final void a_load_of_a_changed_class_is_loaded_again_once(String setting) {
+        var cache = start(setting);
+        source.row = new OldCart("tea");
+        cache.load("alice");
+        rename("OldCart", "NewCart");
+        source.row = new NewCart("tea", "WINTER");
+
+        cache.load("alice");
+
+        assertThat(cache.read("alice")).isEqualTo(source.row);
+        assertThat(source.loads).hasValue(2);
+    }
+
+    @Test
+    final void a_null_never_replaces_an_entry_of_unknown_origin() {
+        start("preset=none", "evictable=false").put("alice", new OldCart("tea"));
+        rename("OldCart", "NewCart");
+        var cache = start();
+        source.row = null;
+
+        cache.load("alice");
+
+        rename("NewCart", "OldCart");
+        assertThat(cache.read("alice")).isEqualTo(new OldCart("tea"));
+    }
+}

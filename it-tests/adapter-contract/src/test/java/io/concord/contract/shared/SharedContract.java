@@ -1,0 +1,208 @@
+package io.concord.contract.shared;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.concord.client.Codec;
+import io.concord.client.Concord;
+import io.concord.client.Entries;
+import io.concord.client.Tags;
+import io.concord.contract.Warnings;
+import io.concord.embedded.EmbeddedConcord;
+import io.concord.jcache.ConcordCachingProvider;
+import java.io.Serializable;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Properties;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import javax.cache.CacheManager;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The rules for each adapter that has a loader. */
+abstract class SharedContract {
+    static final String CACHE = "carts";
+
+    /** The store has room for about 20 such values. */
+    static final String LARGE = "x".repeat(50_000);
+
+    final Warnings warnings = new Warnings();
+    final EmbeddedConcord store = EmbeddedConcord.builder()
+            .setting("concord.limits.store-bytes-max", "1048576")
+            .start();
+    final Concord client = store.connect();
+    final Source source = new Source();
+    final Deque<AutoCloseable> open = new ArrayDeque<>();
+
+    /** The database, which has one row for all keys. */
+    static final class Source {
+        final AtomicInteger loads = new AtomicInteger();
+        volatile @Nullable Object row = "old";
+
+        @Nullable Object load() {
+            loads.incrementAndGet();
+            return row;
+        }
+    }
+
+    /** The calls of one instance. */
+    record Instance(
+            Function<Object, @Nullable Object> reading, BiConsumer<Object, Object> putting, Consumer<Object> evicting) {
+        @Nullable Object read(Object key) {
+            return reading.apply(key);
+        }
+
+        /** The second read waits for the fill. */
+        void load(Object key) {
+            read(key);
+            read(key);
+        }
+
+        void put(Object key, Object value) {
+            putting.accept(key, value);
+        }
+
+        void evict(Object key) {
+            evicting.accept(key);
+        }
+    }
+
+    record OldCart(String item) implements Serializable {}
+
+    record NewCart(String item, @Nullable String coupon) implements Serializable {}
+
+    /** Opens the cache {@link #CACHE}, with {@link Source#load} as its loader. */
+    abstract Instance open(CacheManager manager);
+
+    /** Starts an instance. Each setting of the cache has the form {@code name=value}. */
+    final Instance start(String... settings) {
+        var properties = new Properties();
+        properties.put("concord.client.endpoints", store.address());
+        properties.put("concord.client.preset", "shared");
+        properties.put("concord.client.undecodable", "miss");
+        properties.put("concord.client.serial-filter", "io.concord.contract.**");
+        for (var setting : settings) {
+            var parts = setting.split("=", 2);
+            properties.put("concord.client.caches." + CACHE + "." + parts[0], parts[1]);
+        }
+        var manager = new ConcordCachingProvider().getCacheManager(null, null, properties);
+        open.push(manager);
+        return open(manager);
+    }
+
+    @AfterEach
+    final void stop() throws Exception {
+        try (warnings;
+                store;
+                client) {
+            for (var each : open) {
+                each.close();
+            }
+        }
+    }
+
+    final Entries<byte[]> entries() {
+        return client.namespace(CACHE).as(Codec.of("application/vnd.concord.value", bytes -> bytes, bytes -> bytes));
+    }
+
+    /** Renames a class in the entry of alice, as if a release had changed that class. Both names must have the same length. */
+    final void rename(String from, String to) {
+        var entry = entries().get("s:alice").orElseThrow();
+        var bytes = new String(entry.value(), StandardCharsets.ISO_8859_1).replace(from, to);
+        entries()
+                .put(
+                        "s:alice",
+                        bytes.getBytes(StandardCharsets.ISO_8859_1),
+                        Tags.of(entry.tags().toArray(String[]::new)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"max-entries=0", "max-entries=12", "max-size=600KB"})
+    final void loads_make_room_for_puts_and_for_new_loads(String limit) {
+        var cache = start(limit);
+        cache.put("alice", "tea");
+        entries().put("s:bob", "scoffee".getBytes(StandardCharsets.UTF_8));
+        source.row = limit.equals("max-entries=12") ? "small" : LARGE;
+
+        IntStream.range(0, 30).forEach(cache::load);
+        IntStream.range(100, 108).forEach(key -> cache.put(key, key + LARGE));
+
+        await().until(() -> IntStream.range(0, 30)
+                        .filter(key -> entries().get("i:" + key).isPresent())
+                        .count()
+                <= 4);
+        await().until(() -> {
+            int before = source.loads.get();
+            cache.load("carol");
+            return source.loads.get() == before;
+        });
+        assertThat(IntStream.range(100, 108)).allMatch(key -> (key + LARGE).equals(cache.read(key)));
+        assertThat(cache.read("alice")).isEqualTo("tea");
+        assertThat(cache.read("bob")).isEqualTo("coffee");
+    }
+
+    @Test
+    final void a_cache_with_evictable_false_keeps_its_loads() {
+        var cache = start("evictable=false", "max-entries=1");
+        cache.load("alice");
+
+        assertThatThrownBy(() -> cache.put("bob", "tea")).hasMessageContaining("full");
+
+        assertThat(cache.read("alice")).isEqualTo("old");
+        assertThat(source.loads).hasValue(1);
+    }
+
+    @Test
+    final void a_limit_ends_when_the_application_no_longer_sets_it() {
+        start("preset=none", "evictable=false", "max-entries=1").put("alice", "tea");
+        var cache = start("preset=none", "evictable=false");
+
+        cache.put("bob", "coffee");
+
+        assertThat(cache.read("bob")).isEqualTo("coffee");
+    }
+
+    @Test
+    final void a_refused_put_leaves_no_load() {
+        var reader = start();
+        reader.load("alice");
+        source.row = "new";
+
+        assertThatThrownBy(() -> start().put("alice", Thread.currentThread())).hasMessageContaining("Thread");
+
+        assertThat(reader.read("alice")).isEqualTo("new");
+    }
+
+    @Test
+    final void a_put_is_read_after_its_class_has_got_a_field() {
+        var cache = start();
+        cache.put("alice", new OldCart("tea"));
+
+        rename("OldCart", "NewCart");
+
+        assertThat(cache.read("alice")).isEqualTo(new NewCart("tea", null));
+    }
+
+    @Test
+    final void a_load_never_replaces_a_put_that_it_cannot_read() {
+        var cache = start();
+        cache.put("alice", new OldCart("tea"));
+        rename("OldCart", "NoClass");
+
+        cache.load("alice");
+
+        rename("NoClass", "OldCart");
+        assertThat(cache.read("alice")).isEqualTo(new OldCart("tea"));
+        await().untilAsserted(() ->
+                assertThat(warnings.about(CACHE)).anyMatch(line -> line.contains("never replaces a put")));
+    }
+}
