@@ -461,6 +461,7 @@
                 <include>MappingComparisonIT</include>
                 <include>HiddenChangesIT</include>
                 <include>EntityKeysIT</include>
+                <include>CachedEntitiesIT</include>
                 <include>MissingTargetIT</include>
               </includes>
               <classpathDependencyExcludes>

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.concord.it.BesideSharedCluster;
 import io.concord.jcache.codec.Codecs;
+import io.concord.jcache.codec.MethodClasses;
 import io.concord.jcache.codec.SerialSettings;
 import io.concord.jcache.codec.ValueCodec;
 import jakarta.persistence.Basic;
@@ -18,12 +19,14 @@ import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.hibernate.Hibernate;
+import org.hibernate.LazyInitializationException;
 import org.hibernate.SessionFactory;
 import org.hibernate.cfg.Configuration;
 import org.hibernate.engine.spi.PersistentAttributeInterceptable;
@@ -52,6 +55,26 @@ class CachedEntitiesIT {
 
         @ElementCollection(fetch = FetchType.EAGER)
         Map<String, Integer> scores = new HashMap<>(Map.of("Oslo", 3));
+
+        @ElementCollection
+        Set<String> colors = new HashSet<>(Set.of("red"));
+
+        public long getId() {
+            return id;
+        }
+
+        public List<Player> getPlayers() {
+            return players;
+        }
+    }
+
+    @Entity(name = "Seat")
+    static class Seat implements Serializable {
+        @Id
+        long block;
+
+        @Id
+        long place;
     }
 
     @Entity(name = "Player")
@@ -92,7 +115,10 @@ class CachedEntitiesIT {
     @BeforeAll
     static void createTeam() {
         sessions = new Configuration()
-                .addAnnotatedClasses(Team.class, Player.class, Report.class)
+                .addAnnotatedClass(Team.class)
+                .addAnnotatedClass(Player.class)
+                .addAnnotatedClass(Report.class)
+                .addAnnotatedClass(Seat.class)
                 .setProperty("hibernate.connection.url", "jdbc:h2:mem:teams")
                 .setProperty("hibernate.hbm2ddl.auto", "create")
                 .setProperty("hibernate.cache.use_second_level_cache", false)
@@ -134,6 +160,7 @@ class CachedEntitiesIT {
         var stored = sessions.fromSession(session -> {
             var player = session.find(Player.class, 1L);
             Hibernate.initialize(Hibernate.unproxy(player.team, Team.class).players);
+            Hibernate.initialize(Hibernate.unproxy(player.team, Team.class).colors);
             return CODEC.encodeResult(player, Player.class);
         });
 
@@ -147,11 +174,65 @@ class CachedEntitiesIT {
     }
 
     @Test
+    void with_the_shared_preset_a_lazy_collection_stays_lazy_and_a_merge_keeps_its_rows() {
+        var stored = sessions.fromSession(session -> {
+            var team = session.find(Team.class, 1L);
+            var value = shared().encodeResult(List.of(team, Collections.unmodifiableSet(team.colors)), List.class);
+            assertThat(Hibernate.isInitialized(team.colors) || Hibernate.isInitialized(team.players))
+                    .isFalse();
+            return value;
+        });
+
+        var team = (Team) ((List<?>) shared().decodeResult(stored, List.class)).get(0);
+        sessions.inTransaction(session -> session.merge(team));
+
+        assertThatThrownBy(team.players::size).isInstanceOf(LazyInitializationException.class);
+        assertThat(team.scores).isInstanceOf(HashMap.class).containsKey("Oslo");
+        sessions.inSession(
+                session -> assertThat(session.find(Team.class, 1L).colors).containsExactly("red"));
+    }
+
+    @Test
+    void with_the_shared_preset_a_lazy_reference_keeps_its_id() {
+        var stored = sessions.fromSession(session -> {
+            var player = session.find(Player.class, 1L);
+            var value = shared().encodeResult(player, Player.class);
+            assertThat(Hibernate.isInitialized(player.team)).isFalse();
+            return value;
+        });
+
+        var player = (Player) shared().decodePut(stored, Player.class);
+
+        assertThat(player.team.getId()).isEqualTo(1);
+        assertThatThrownBy(player.team::getPlayers).isInstanceOf(LazyInitializationException.class);
+        sessions.inTransaction(
+                session -> assertThat(session.merge(player).team.getPlayers()).hasSize(1));
+    }
+
+    @Test
+    void the_shared_preset_refuses_a_lazy_field_and_a_reference_with_several_ids() {
+        sessions.inSession(session -> {
+            assertThatThrownBy(() -> shared().encode(session.find(Report.class, 1L)))
+                    .hasMessageContaining("Report.text is not loaded; fetch it");
+            assertThatThrownBy(() -> shared().encode(session.getReference(Seat.class, new Seat())))
+                    .hasMessageContaining("Seat is not loaded; fetch it");
+        });
+    }
+
+    private static ValueCodec<Object> shared() {
+        var classes = new MethodClasses();
+        classes.declare(() -> List.of(Team.class, Report.class, Seat.class));
+        return new Codecs(CachedEntitiesIT.class.getClassLoader(), SerialSettings.defaults())
+                .allowing(classes, () -> true)
+                .values(Object.class);
+    }
+
+    @Test
     void a_lazy_collection_is_refused_and_not_loaded() {
         sessions.inSession(session -> {
             var team = session.find(Team.class, 1L);
 
-            assertThatThrownBy(() -> CODEC.encode(team)).hasMessageContaining("Team.players is not loaded");
+            assertThatThrownBy(() -> CODEC.encode(team)).hasMessageContaining("Team.colors is not loaded");
             assertThatThrownBy(() -> CODEC.encode(Collections.unmodifiableList(team.players)))
                     .hasMessageContaining("not loaded");
             assertThat(Hibernate.isInitialized(team.players)).isFalse();

@@ -27,7 +27,18 @@ final class AllowList {
     /** Classes that were allowed so far. Refusals are not cached, because a subtype that is found later may declare the class. */
     private final Set<Class<?>> allowed = ConcurrentHashMap.newKeySet();
 
+    /** The allowed classes that need an {@link ExtendedStream}. */
+    private final Set<Class<?>> extensions = ConcurrentHashMap.newKeySet();
+
+    private final SharedPreset preset;
+
+    /** Creates a list without extensions, as keys need it. */
     AllowList(Class<?> declared, SerialSettings settings, Predicate<Class<?>> ofMethods) {
+        this(declared, settings, ofMethods, SharedPreset.off());
+    }
+
+    AllowList(Class<?> declared, SerialSettings settings, Predicate<Class<?>> ofMethods, SharedPreset preset) {
+        this.preset = preset;
         this.ofMethods = ofMethods;
         reachable.addAll(DeclaredTypes.reachableFrom(declared));
         patterns = settings.patterns();
@@ -44,6 +55,11 @@ final class AllowList {
             allowed.add(type);
         }
         return allows;
+    }
+
+    /** Returns whether the class is allowed, but needs an {@link ExtendedStream}. */
+    boolean isExtension(Class<?> type) {
+        return allows(type) && extensions.contains(element(type));
     }
 
     /** Returns whether the configured filter rejects this, because of a class or one of the filter's own limits. */
@@ -76,7 +92,15 @@ final class AllowList {
         return reachable.contains(element)
                 || KnownTypes.contains(element)
                 || isSubtypeOfReachable(element)
-                || ofMethods.test(element);
+                || ofMethods.test(element)
+                || extendTo(element);
+    }
+
+    private boolean extendTo(Class<?> type) {
+        if (preset.extendsTo(type, allowed)) {
+            extensions.add(type);
+        }
+        return extensions.contains(type);
     }
 
     /**
@@ -84,7 +108,7 @@ final class AllowList {
      * subtype of {@code Object}.
      */
     private boolean isSubtypeOfReachable(Class<?> type) {
-        if (reachable.stream().noneMatch(each -> each.isAssignableFrom(type))) {
+        if (reachable.stream().noneMatch(each -> each.isAssignableFrom(type)) || Gadgets.contains(type)) {
             return false;
         }
         reachable.addAll(DeclaredTypes.reachableFrom(type));
@@ -100,7 +124,7 @@ final class AllowList {
     }
 
     /** Asks a filter about a class alone, without limits. */
-    private record Question(Class<?> serialClass) implements ObjectInputFilter.FilterInfo {
+    record Question(Class<?> serialClass) implements ObjectInputFilter.FilterInfo {
         @Override
         public long arrayLength() {
             return -1;

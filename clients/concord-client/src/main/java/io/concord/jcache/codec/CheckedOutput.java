@@ -22,6 +22,7 @@ class CheckedOutput extends ObjectOutputStream {
 
     private final AllowList allowed;
     private int depthReached = 1;
+    private boolean isExtended;
 
     CheckedOutput(OutputStream out, AllowList allowed) throws IOException {
         super(out);
@@ -49,6 +50,11 @@ class CheckedOutput extends ObjectOutputStream {
         return form;
     }
 
+    /** Returns whether the stream must be marked as an {@link ExtendedStream}. */
+    boolean isExtended() {
+        return isExtended;
+    }
+
     /** Handles a class that is not allowed. */
     void refuse(Class<?> type) {
         throw new CacheException(allowed.refusalOf(type));
@@ -73,6 +79,8 @@ class CheckedOutput extends ObjectOutputStream {
         depthReached++;
         if (!allowed.allows(type)) {
             refuse(type);
+        } else if (allowed.isExtension(type)) {
+            isExtended = true;
         }
     }
 

@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 import java.util.function.BooleanSupplier;
-import java.util.function.Predicate;
 import javax.cache.CacheException;
 
 /**
@@ -16,17 +15,17 @@ import javax.cache.CacheException;
  * @param loader the class loader of the cache manager, which finds the classes of keys and values
  * @param compressFromBytes the size from which values are compressed; 0 for never
  * @param exactKeys the classes and packages of keys whose {@code equals} compares all fields
- * @param ofMethods tests whether a cached method declares a class
+ * @param preset allows the classes that cached methods declare
  */
 public record Codecs(
         ClassLoader loader,
         SerialSettings settings,
         long compressFromBytes,
         List<String> exactKeys,
-        Predicate<Class<?>> ofMethods) {
+        SharedPreset preset) {
     /** Creates codecs that know no cached methods. */
     public Codecs(ClassLoader loader, SerialSettings settings, long compressFromBytes, List<String> exactKeys) {
-        this(loader, settings, compressFromBytes, exactKeys, type -> false);
+        this(loader, settings, compressFromBytes, exactKeys, SharedPreset.off());
     }
 
     /** Creates codecs without declared keys. */
@@ -41,12 +40,7 @@ public record Codecs(
 
     /** Returns codecs that also allow the classes of cached methods, as soon as the condition holds. */
     public Codecs allowing(MethodClasses classes, BooleanSupplier condition) {
-        return new Codecs(
-                loader,
-                settings,
-                compressFromBytes,
-                exactKeys,
-                type -> condition.getAsBoolean() && classes.contains(type));
+        return new Codecs(loader, settings, compressFromBytes, exactKeys, new SharedPreset(classes, condition));
     }
 
     /**
@@ -66,14 +60,17 @@ public record Codecs(
      * @throws CacheException if the provider of value formats cannot be loaded
      */
     public <V> ValueCodec<V> values(Class<V> type) {
-        var own = new TaggedValueCodec<>(type, serial(type), compressFromBytes);
+        var serial =
+                new Serial(new AllowList(type, settings, preset::declares, preset), loader, settings, new Shapes());
+        var own = new TaggedValueCodec<>(
+                type, serial, compressFromBytes, new RoundTrip(serial.shapes(), new ValueParts(), preset));
         return format(type)
                 .<ValueCodec<V>>map(format -> new FormattedValueCodec<>(format, own))
                 .orElse(own);
     }
 
     private Serial serial(Class<?> type) {
-        return new Serial(new AllowList(type, settings, ofMethods), loader, settings, new Shapes());
+        return new Serial(new AllowList(type, settings, preset::declares), loader, settings, new Shapes());
     }
 
     /** Returns the application's format for values of this type, if there is one. */

@@ -58,7 +58,7 @@ record ComparedClass(
         return new ComparedClass(own.isEmpty(), fields, constants, methods, content.orElse(null));
     }
 
-    private static boolean comesWithJdk(Class<?> type) {
+    static boolean comesWithJdk(Class<?> type) {
         var loader = type.getClassLoader();
         return loader == null || loader.equals(ClassLoader.getPlatformClassLoader());
     }

@@ -2,6 +2,7 @@ package io.concord.jcache.codec;
 
 import java.lang.reflect.Field;
 import java.lang.reflect.Proxy;
+import java.math.BigDecimal;
 import java.net.URL;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -18,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.regex.Pattern;
 import javax.cache.CacheException;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +31,11 @@ final class Comparison {
     /** Limits the search for the copies of elements that look alike. */
     private static final int UNDONE_MAX = 1_000_000;
 
+    private static final Pattern JSON_NUMBER =
+            Pattern.compile(".*[.]jackson[.]databind[.]node[.](Short|Int|Long|BigInteger|Float|Double|Decimal)Node");
+
     private final ValueParts parts;
+    private final SharedPreset preset;
 
     /** Pairs that are equal or still being compared. This ends cycles. */
     private final Set<Pair> assumed = new HashSet<>();
@@ -51,7 +57,8 @@ final class Comparison {
         }
     }
 
-    Comparison(ValueParts parts) {
+    Comparison(ValueParts parts, SharedPreset preset) {
+        this.preset = preset;
         this.parts = parts;
     }
 
@@ -119,7 +126,10 @@ final class Comparison {
         }
         if (!sameClass) {
             var areLambdas = value.getClass().isHidden() && copy.getClass().isHidden();
-            return areLambdas || isEqualValueObject(value, copy, type) || becomes(value, copy);
+            return areLambdas
+                    || isSameJsonNumber(value, copy)
+                    || isEqualValueObject(value, copy, type)
+                    || becomes(value, copy);
         }
         if (value instanceof Object[] array) {
             return sameSequence(value, Arrays.asList(array), Arrays.asList((Object[]) copy));
@@ -136,6 +146,14 @@ final class Comparison {
         }
         undoAfter(mark);
         return isEqualValueObject(value, copy, type);
+    }
+
+    /** Jackson serializes a tree as JSON, so a small {@code LongNode} comes back as an {@code IntNode}. */
+    private boolean isSameJsonNumber(Object value, Object copy) {
+        return JSON_NUMBER.matcher(value.getClass().getName()).matches()
+                && JSON_NUMBER.matcher(copy.getClass().getName()).matches()
+                && preset.isOn()
+                && new BigDecimal(value.toString()).compareTo(new BigDecimal(copy.toString())) == 0;
     }
 
     /** A rebuilt object may differ in helper fields, like a message of Protocol Buffers. Its text shows more than an id. */

@@ -19,10 +19,19 @@ import java.util.Set;
  */
 public final class DeclaredTypes {
     private final Set<Class<?>> found = new LinkedHashSet<>();
+    private final Set<Class<?>> named = new LinkedHashSet<>();
     private final Set<TypeVariable<?>> variables = new LinkedHashSet<>();
     private final Set<Class<?>> serializableOfJdk = new LinkedHashSet<>();
 
     private DeclaredTypes() {}
+
+    /** Like {@link #reachableFrom}, but without classes that occur only as superclasses. */
+    static Set<Class<?>> namedBy(List<Type> declared) {
+        var types = new DeclaredTypes();
+        declared.forEach(types::addType);
+        types.found.retainAll(types.named);
+        return types.found;
+    }
 
     /** Like {@link #reachableFrom}, but includes the serializable classes of the JDK that are named, such as {@code URL}. */
     static Set<Class<?>> ofMethods(List<Type> declared) {
@@ -45,6 +54,7 @@ public final class DeclaredTypes {
 
     private void addType(Type type) {
         if (type instanceof Class<?> declared) {
+            named.add(AllowList.element(declared));
             add(declared);
         } else if (type instanceof ParameterizedType generic) {
             addType(generic.getRawType());
@@ -75,8 +85,11 @@ public final class DeclaredTypes {
     }
 
     private void addPartsOf(Class<?> type) {
-        if (type.getGenericSuperclass() != null) {
-            addType(type.getGenericSuperclass());
+        if (type.getSuperclass() != null) {
+            add(type.getSuperclass());
+        }
+        if (type.getGenericSuperclass() instanceof ParameterizedType generic) {
+            Arrays.stream(generic.getActualTypeArguments()).forEach(this::addType);
         }
         if (type.isSealed()) {
             Arrays.stream(type.getPermittedSubclasses()).forEach(this::add);

@@ -3,8 +3,10 @@ package io.concord.jcache.codec;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InvalidClassException;
+import java.io.ObjectInputFilter;
 import java.io.ObjectInputStream;
 import java.io.ObjectStreamClass;
+import java.io.Serializable;
 import java.lang.reflect.Proxy;
 import java.util.Map;
 
@@ -69,6 +71,18 @@ class FilteredInput extends ObjectInputStream {
 
     final boolean allows(Class<?> type) {
         return allowed.allows(type);
+    }
+
+    /** Filters the superclasses as Java serialization would. A stream need not name them for an object that is stored by its fields. */
+    final void requireAllowedSuperclasses(Class<?> type) throws InvalidClassException {
+        for (Class<?> each = type.getSuperclass();
+                each != null && Serializable.class.isAssignableFrom(each);
+                each = each.getSuperclass()) {
+            filter.named(each);
+            if (getObjectInputFilter().checkInput(new AllowList.Question(each)) == ObjectInputFilter.Status.REJECTED) {
+                throw new InvalidClassException(each.getName(), "a filter rejects it");
+            }
+        }
     }
 
     final void requireAllowed(Class<?> type) throws InvalidClassException {

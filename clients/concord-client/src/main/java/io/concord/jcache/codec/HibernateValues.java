@@ -9,6 +9,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import javax.cache.CacheException;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +17,14 @@ import org.jspecify.annotations.Nullable;
 public final class HibernateValues {
     private static final String ENHANCED = "org.hibernate.engine.spi.PersistentAttributeInterceptable";
     private static final String INTERCEPTOR = "$$_hibernate_interceptor";
+
+    /** The classes in the serialized form of a collection or proxy that is not loaded. */
+    private static final Set<String> LAZY_FORMS = KnownTypes.names("""
+            java.lang. Class
+            org.hibernate.collection.spi. AbstractPersistentCollection
+            org.hibernate.collection.spi.Persistent Bag IdentifierBag List Map Set SortedMap SortedSet
+            org.hibernate.proxy. AbstractSerializableProxy HibernateProxy pojo.bytebuddy.SerializableProxy
+            """);
 
     /** The JDK defines a class for each such constructor. */
     private static final ClassValue<Constructor<?>> BLANKS = new ClassValue<>() {
@@ -59,6 +68,17 @@ public final class HibernateValues {
     static boolean isSerializedProxy(Class<?> type) {
         return type.getName().startsWith("org.hibernate.proxy.")
                 && type.getName().endsWith("SerializableProxy");
+    }
+
+    static boolean isLazyForm(Class<?> type) {
+        return LAZY_FORMS.contains(type.getName());
+    }
+
+    /** Refuses the proxy of an entity with several id fields. It holds a part of Hibernate's model, which is one of the {@link Gadgets}. */
+    static void requireSingleId(Object lazy) {
+        if (OwnFields.read(lazy, "componentIdType") != null) {
+            throw new NotLoadedException("reference to " + OwnFields.read(lazy, "entityName"));
+        }
     }
 
     /** Returns the entity of a proxy; null if it is not loaded. Reads only fields, because the proxy's methods may use its session. */
@@ -179,7 +199,10 @@ public final class HibernateValues {
         }
         var isLoaded = hibernate.getMethod("isPropertyInitialized", Object.class, String.class);
         for (var field : shapes.referencesOf(entity.getClass())) {
-            if (!(boolean) isLoaded.invoke(null, entity, field.getName())) {
+            var value = field.get(entity);
+            // A lazy collection or proxy is checked when it is written.
+            boolean isLazyPart = value != null && LazyParts.isNotLoaded(value);
+            if (!isLazyPart && !(boolean) isLoaded.invoke(null, entity, field.getName())) {
                 throw new NotLoadedException("field " + name + "." + field.getName());
             }
         }

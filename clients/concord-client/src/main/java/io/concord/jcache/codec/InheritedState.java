@@ -43,7 +43,7 @@ record InheritedState(Constructor<?> blank, List<Field> fields) {
         }
     }
 
-    private static boolean hasOwnForm(@Nullable Class<?> type) {
+    static boolean hasOwnForm(@Nullable Class<?> type) {
         return type != null
                 && (Arrays.stream(type.getDeclaredMethods()).anyMatch(method -> HOOKS.contains(method.getName()))
                         || hasOwnForm(type.getSuperclass()));

@@ -13,12 +13,13 @@ import java.util.function.Supplier;
  * and applications put parts of a result into other caches. Safe for use by several threads.
  *
  * <p>The application has not chosen these types as a filter. So a type allows only the subtypes in its own package, and a type of the
- * JDK or an interface without methods allows none.
+ * JDK or an interface without methods allows none. Values can also have the {@link Implementations}.
  */
 public final class MethodClasses {
     private final Set<Supplier<List<Type>>> known = ConcurrentHashMap.newKeySet();
     private final Queue<Supplier<List<Type>>> unread = new ConcurrentLinkedQueue<>();
     private final Set<Class<?>> classes = ConcurrentHashMap.newKeySet();
+    private final Implementations implementations = new Implementations();
 
     /** Adds types. They are read on first need, so an application that needs none starts no slower. */
     public void declare(Supplier<List<Type>> types) {
@@ -29,13 +30,26 @@ public final class MethodClasses {
         }
     }
 
-    boolean contains(Class<?> type) {
+    private void readDeclarations() {
         // A supplier stays in the queue until its classes count, so a concurrent caller reads it, too.
         for (var types = unread.peek(); types != null; types = unread.peek()) {
-            classes.addAll(DeclaredTypes.ofMethods(types.get()));
+            var declared = types.get();
+            classes.addAll(DeclaredTypes.ofMethods(declared));
+            implementations.declare(declared);
             unread.remove(types);
         }
-        if (!DeclaredTypes.isOfJdk(type) && classes.stream().anyMatch(declared -> opens(declared, type))) {
+    }
+
+    Implementations implementations() {
+        readDeclarations();
+        return implementations;
+    }
+
+    boolean contains(Class<?> type) {
+        readDeclarations();
+        if (!DeclaredTypes.isOfJdk(type)
+                && !Gadgets.contains(type)
+                && classes.stream().anyMatch(declared -> opens(declared, type))) {
             classes.addAll(DeclaredTypes.ofMethods(List.of(type)));
         }
         return classes.contains(type);
@@ -44,6 +58,15 @@ public final class MethodClasses {
     private static boolean opens(Class<?> declared, Class<?> subtype) {
         return declared.isAssignableFrom(subtype)
                 && declared.getPackageName().equals(subtype.getPackageName())
-                && (!declared.isInterface() || declared.getMethods().length > 0);
+                && isSpecific(declared);
+    }
+
+    static boolean isSpecific(Class<?> declared) {
+        try {
+            return !declared.isInterface() || declared.getMethods().length > 0;
+        } catch (NoClassDefFoundError e) {
+            // It has a method, which names a class of an absent library.
+            return true;
+        }
     }
 }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * Checks that a hit would equal the result of a cached method. It checks each result, because losses depend on the data: a short
  * number may survive where a long one does not. Safe for use by several threads.
  */
-record RoundTrip(Shapes shapes, ValueParts parts) {
+record RoundTrip(Shapes shapes, ValueParts parts, SharedPreset preset) {
     private static final int PLAIN_DEPTH_MAX = 4;
     private static final int ROW_DEPTH_MAX = 8;
 
@@ -114,7 +114,7 @@ record RoundTrip(Shapes shapes, ValueParts parts) {
             components[i] = type.fields().get(i).get(record);
         }
         return allPlain(Arrays.asList(components), depth + 1, seen)
-                && new Comparison(parts)
+                && new Comparison(parts, preset)
                         .difference(record, shape.constructor().newInstance(components))
                         .isEmpty();
     }
@@ -139,7 +139,7 @@ record RoundTrip(Shapes shapes, ValueParts parts) {
                     && TypeFit.fits(result, type, shapes)) {
                 return Optional.of("its copy, a " + copy.getClass().getName() + ", is no " + type.getTypeName());
             }
-            return new Comparison(parts).difference(result, copy);
+            return new Comparison(parts, preset).difference(result, copy);
         } catch (ReflectiveOperationException | RuntimeException | Error e) {
             return Optional.of("reading it back fails with " + (e.getCause() == null ? e : e.getCause()));
         }

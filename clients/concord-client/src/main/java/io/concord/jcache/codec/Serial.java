@@ -25,14 +25,14 @@ record Serial(AllowList allowed, ClassLoader loader, SerialSettings settings, Sh
                     + " its own value format (io.concord.jcache.api.ValueFormatProvider)";
 
     /**
-     * A serialized value, and whether it has objects that are stored by their fields.
+     * A serialized value, and whether plain Java serialization cannot read it.
      *
      * @param copy the value as it was read back; null if writing did not need that
      */
     @SuppressWarnings("ArrayRecordComponent") // It is never compared.
-    record Form(byte[] bytes, boolean hasFields, @Nullable Object copy) {
+    record Form(byte[] bytes, boolean isOwnFormat, @Nullable Object copy) {
         char tag() {
-            return hasFields ? KeyTags.OBJECT : KeyTags.SERIALIZED;
+            return isOwnFormat ? KeyTags.OBJECT : KeyTags.SERIALIZED;
         }
     }
 
@@ -41,7 +41,11 @@ record Serial(AllowList allowed, ClassLoader loader, SerialSettings settings, Sh
         var bytes = buffer();
         try (var out = new ValueOutput(bytes, this)) {
             out.writeWhole(value);
-            return readable(bytes.toByteArray(), out, out.hasReplacements(), out.hasFields());
+            var stream = bytes.toByteArray();
+            if (out.isExtended()) {
+                ExtendedStream.mark(stream);
+            }
+            return readable(stream, out, out.hasReplacements(), out.hasFields() || out.isExtended());
         } catch (HibernateValues.NotLoadedException e) {
             throw unwritable("value", value, message(e), e);
         } catch (IOException | RuntimeException | LinkageError | StackOverflowError e) {
@@ -55,13 +59,13 @@ record Serial(AllowList allowed, ClassLoader loader, SerialSettings settings, Sh
         try (var out = new CheckedOutput(bytes, allowed)) {
             out.writeObject(value);
             out.flush();
-            return Optional.of(readable(bytes.toByteArray(), out, true, false));
+            return out.isExtended() ? Optional.empty() : Optional.of(readable(bytes.toByteArray(), out, true, false));
         } catch (IOException | RuntimeException | StackOverflowError e) {
             return Optional.empty();
         }
     }
 
-    private BoundedBytes buffer() {
+    BoundedBytes buffer() {
         return new BoundedBytes(
                 settings.bytesMax(), "its serialized form has more than " + settings.bytesMax() + " bytes" + REMEDY);
     }
@@ -100,6 +104,20 @@ record Serial(AllowList allowed, ClassLoader loader, SerialSettings settings, Sh
 
     /** Reads a value, or a key if there is no purpose. */
     Object read(byte[] bytes, ValueInput.@Nullable Purpose purpose) {
+        try {
+            return readAsWritten(bytes, purpose);
+        } catch (UndecodableException e) {
+            var adapted = purpose == ValueInput.Purpose.ENTRY && bytes.length <= settings.bytesMax()
+                    ? GraphReader.adapted(bytes, this)
+                    : null;
+            if (adapted == null) {
+                throw e;
+            }
+            return readAsWritten(adapted, purpose);
+        }
+    }
+
+    private Object readAsWritten(byte[] bytes, ValueInput.@Nullable Purpose purpose) {
         if (bytes.length > settings.bytesMax()) {
             throw new UndecodableException(
                     "a serialized object has " + bytes.length + " bytes; the limit is " + settings.bytesMax());
@@ -110,10 +128,13 @@ record Serial(AllowList allowed, ClassLoader loader, SerialSettings settings, Sh
         } catch (OutOfMemoryError e) {
             throw e;
         } catch (Exception | Error e) {
-            if (purpose == ValueInput.Purpose.RESULT && filter.refusal() == null && isStream(bytes)) {
+            if (purpose == ValueInput.Purpose.RESULT
+                    && isStream(bytes)
+                    && (filter.refusal() == null || ExtendedStream.isMarked(bytes))) {
                 return OUTDATED;
             }
-            throw new UndecodableException("a serialized object cannot be read: " + reason(filter, e), e);
+            var remedy = filter.refusal() == null ? "; evict the entry, or restore the classes that wrote it" : "";
+            throw new UndecodableException("a serialized object cannot be read: " + reason(filter, e) + remedy, e);
         }
     }
 
@@ -122,14 +143,14 @@ record Serial(AllowList allowed, ClassLoader loader, SerialSettings settings, Sh
     }
 
     /** Verifies that the value can be read again. Most values are far below all limits, so that only the others are read here. */
-    private Form readable(byte[] bytes, CheckedOutput written, boolean always, boolean hasFields) {
+    private Form readable(byte[] bytes, CheckedOutput written, boolean always, boolean isOwnFormat) {
         if (!always && isWithinLimits(bytes, written)) {
-            return new Form(bytes, hasFields, null);
+            return new Form(bytes, isOwnFormat, null);
         }
         var filter = new SerialFilter(allowed, settings, bytes.length);
         try {
             var copy = whole(bytes, filter, always ? ValueInput.Purpose.PROOF : ValueInput.Purpose.ENTRY);
-            return new Form(bytes, hasFields, copy);
+            return new Form(bytes, isOwnFormat, copy);
         } catch (IOException | ClassNotFoundException | RuntimeException | LinkageError | StackOverflowError e) {
             throw new CacheException("it could not be read again: " + reason(filter, e) + REMEDY, e);
         }

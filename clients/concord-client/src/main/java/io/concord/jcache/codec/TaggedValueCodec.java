@@ -20,10 +20,6 @@ record TaggedValueCodec<V>(Class<V> type, Serial serial, long compressFromBytes,
     private static final char BYTES = 'x';
     private static final char COMPRESSED = '%';
 
-    TaggedValueCodec(Class<V> type, Serial serial, long compressFromBytes) {
-        this(type, serial, compressFromBytes, new RoundTrip(serial.shapes(), new ValueParts()));
-    }
-
     @Override
     public Value encode(V value) {
         return compressed(uncompressed(value, null));
@@ -90,12 +86,16 @@ record TaggedValueCodec<V>(Class<V> type, Serial serial, long compressFromBytes,
     }
 
     V requireFit(@Nullable V put, Type resultType) {
-        if (put == null || fitting(put, resultType) == null) {
+        if (put != null && fitting(put, resultType) != null) {
+            return put;
+        }
+        var converted = put == null ? null : fitting(declared(Widening.to(resultType, put)), resultType);
+        if (converted == null) {
             throw new UndecodableException("the value is "
                     + (put == null ? "null" : "a " + put.getClass().getName()) + " and does not fit the type "
                     + resultType.getTypeName() + "; evict the entry, or give the method another cache name");
         }
-        return put;
+        return converted;
     }
 
     @Override

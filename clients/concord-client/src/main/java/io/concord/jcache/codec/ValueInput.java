@@ -6,6 +6,8 @@ import java.io.InvalidClassException;
 import java.io.InvalidObjectException;
 import java.io.ObjectStreamClass;
 import java.io.ObjectStreamField;
+import java.lang.reflect.Array;
+import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -20,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class ValueInput extends FilteredInput {
     /** The reason for reading, which decides about additional checks. */
     enum Purpose {
-        /** Serializable classes may have changed as far as Java serialization allows. */
+        /** The value may be the only copy, so fields are matched by name. */
         ENTRY,
         /** The value can be loaded again, so any change of fields refuses it. */
         RESULT,
@@ -41,6 +43,11 @@ final class ValueInput extends FilteredInput {
         this.shapes = serial.shapes();
         this.purpose = purpose;
         enableResolveObject(true);
+    }
+
+    @Override
+    protected void readStreamHeader() throws IOException {
+        ExtendedStream.readHeader(this);
     }
 
     @Override
@@ -104,6 +111,7 @@ final class ValueInput extends FilteredInput {
 
     private Object content(Class<?> type, int number) throws IOException, ReflectiveOperationException {
         requireAllowed(type);
+        requireAllowedSuperclasses(type);
         var shape = shapes.ofValue(type);
         var layout = readObject();
         for (var constant : shape.constants()) {
@@ -112,7 +120,13 @@ final class ValueInput extends FilteredInput {
             }
         }
         if (!shape.layout().equals(layout)) {
-            throw changed(type);
+            if (purpose != Purpose.ENTRY) {
+                throw changed(type);
+            }
+            var fields = ChangedFields.match((String) layout, type, shape);
+            return type.isRecord()
+                    ? changedRecord(shape, fields)
+                    : changedBean(shape.initialized(type, fields), fields, number);
         }
         if (type.isRecord()) {
             var components = new Object[shape.fields().size()];
@@ -127,6 +141,52 @@ final class ValueInput extends FilteredInput {
             field.set(object, readObject());
         }
         return object;
+    }
+
+    private Object changedRecord(ValueShape shape, List<@Nullable Field> stored)
+            throws IOException, ReflectiveOperationException {
+        @Nullable Object[] components = shape.fields().stream().map(ValueInput::defaultOf).toArray();
+        for (var field : stored) {
+            var value = readObject();
+            if (field != null) {
+                components[shape.fields().indexOf(field)] = converted(value, field);
+            }
+        }
+        return shape.constructor().newInstance(components);
+    }
+
+    private Object changedBean(Object bean, List<@Nullable Field> stored, int number)
+            throws IOException, ReflectiveOperationException {
+        begun.set(number, bean);
+        for (var field : stored) {
+            var value = readObject();
+            if (field != null) {
+                field.set(bean, converted(value, field));
+            }
+        }
+        return bean;
+    }
+
+    private @Nullable Object converted(@Nullable Object value, Field field) throws InvalidClassException {
+        if (value == null) {
+            return defaultOf(field);
+        }
+        var type = field.getGenericType();
+        if (TypeFit.fits(value, type, shapes)) {
+            return value;
+        }
+        var converted = Widening.to(type, value);
+        if (!TypeFit.fits(converted, type, shapes)) {
+            throw new InvalidClassException(
+                    field.getDeclaringClass().getName(),
+                    "the stored " + value.getClass().getName() + " does not fit the field " + type.getTypeName() + " "
+                            + field.getName());
+        }
+        return converted;
+    }
+
+    private static @Nullable Object defaultOf(Field field) {
+        return Array.get(Array.newInstance(field.getType(), 1), 0);
     }
 
     private static InvalidClassException changed(Class<?> type) {

@@ -14,6 +14,7 @@ final class ValueOutput extends CheckedOutput {
     private final IdentityHashMap<Object, FieldsMark> begun = new IdentityHashMap<>();
     private final Set<String> refused = new TreeSet<>();
     private boolean hasReplacements;
+    private boolean hasLazyParts;
 
     ValueOutput(OutputStream out, Serial serial) throws IOException {
         super(out, serial.allowed());
@@ -50,21 +51,36 @@ final class ValueOutput extends CheckedOutput {
 
     /** Returns whether only reading the stream can show that it holds the same value. */
     boolean hasReplacements() {
-        return hasReplacements || hasFields();
+        return hasReplacements || hasLazyParts || hasFields();
     }
 
     @Override
     protected Object replaceObject(Object object) throws IOException {
         try {
             HibernateValues.requireLoadedFields(object, serial.shapes());
-            // An application that allows Hibernate's own classes gets them stored as they are.
-            var form = serial.allowed().allows(object.getClass()) ? object : HibernateValues.detached(object);
-            form = OptionalForm.of(form);
+            var form = OptionalForm.of(detached(object));
             hasReplacements |= form.getClass() != object.getClass();
             return needsFields(form) ? byFields(form) : super.replaceObject(form);
         } catch (ReflectiveOperationException e) {
             throw new CacheException("the fields of a " + object.getClass().getName() + " cannot be copied: " + e, e);
         }
+    }
+
+    private Object detached(Object object) throws ReflectiveOperationException {
+        var type = object.getClass();
+        if (!serial.allowed().allows(type)) {
+            return HibernateValues.detached(object);
+        }
+        // An application whose own filter allows Hibernate's classes gets them stored as they are.
+        if (!HibernateValues.isLazyForm(type) || !serial.allowed().isExtension(type)) {
+            return object;
+        }
+        if (!LazyParts.isNotLoaded(object)) {
+            return HibernateValues.detached(object);
+        }
+        HibernateValues.requireSingleId(object);
+        hasLazyParts = true;
+        return object;
     }
 
     private boolean needsFields(Object object) throws ReflectiveOperationException {
@@ -103,6 +119,9 @@ final class ValueOutput extends CheckedOutput {
         for (var field : shape.fields()) {
             writeObject(field.get(object));
         }
-        shape.requireComplete(object);
+        // This check calls equals, which could load a lazy part.
+        if (!hasLazyParts) {
+            shape.requireComplete(object);
+        }
     }
 }

@@ -19,14 +19,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param constructor the canonical constructor of a record; for other classes, one without parameters
  * @param fields the stored fields, in their stored order
- * @param layout the names and generic types of these fields; writer and reader must agree on it
+ * @param layout the names and generic types of these fields
  * @param constants the constants of a class without {@code equals}, which are stored by name
  */
 record ValueShape(
         Constructor<?> constructor, List<Field> fields, String layout, List<Field> transients, List<Field> constants) {
     /** @throws CacheException if the objects of the class are more than data, or hide their fields */
     static ValueShape of(Class<?> type) {
-        if (!isData(type)) {
+        if (!isData(type) || Modifier.isAbstract(type.getModifiers())) {
             throw CheckedOutput.notSerializable(type);
         }
         try {
@@ -36,9 +36,7 @@ record ValueShape(
                     all.stream().filter(field -> !stored.contains(field)).toList();
             var constants = ObjectShape.hasEquals(type) ? List.<Field>of() : ObjectShape.constants(type);
             Stream.concat(all.stream(), constants.stream()).forEach(field -> field.setAccessible(true));
-            var layout = stored.stream()
-                    .map(field -> field.getGenericType().getTypeName() + " " + field.getName())
-                    .collect(Collectors.joining(";"));
+            var layout = stored.stream().map(ValueShape::layoutOf).collect(Collectors.joining(";"));
             return new ValueShape(constructor(type, !transients.isEmpty()), stored, layout, transients, constants);
         } catch (ReflectiveOperationException | InaccessibleObjectException e) {
             throw new CacheException(
@@ -48,18 +46,33 @@ record ValueShape(
         }
     }
 
-    private static boolean isData(Class<?> type) {
+    static String layoutOf(Field field) {
+        return field.getGenericType().getTypeName() + " " + field.getName();
+    }
+
+    /** Returns whether the fields of the class are all that its objects need. */
+    static boolean isData(Class<?> type) {
         var loader = type.getClassLoader();
         return loader != null
                 && !loader.equals(ClassLoader.getPlatformClassLoader())
                 && !type.isSynthetic()
-                && !Modifier.isAbstract(type.getModifiers())
+                && !type.isArray()
+                && !type.isInterface()
                 && !Enum.class.isAssignableFrom(type)
                 && !AutoCloseable.class.isAssignableFrom(type)
                 && !(Serializable.class.isAssignableFrom(type)
-                        && InheritedState.of(type).isEmpty())
+                        && (InheritedState.hasOwnForm(type)
+                                || (choosesFields(type)
+                                        && InheritedState.of(type).isEmpty())))
                 && ObjectShape.instanceFields(type).stream()
                         .noneMatch(field -> field.getName().startsWith("this$"));
+    }
+
+    private static boolean choosesFields(@Nullable Class<?> type) {
+        return type != null
+                && (Stream.of(type.getDeclaredFields())
+                                .anyMatch(field -> field.getName().equals("serialPersistentFields"))
+                        || choosesFields(type.getSuperclass()));
     }
 
     private static List<Field> components(Class<?> type) throws NoSuchFieldException {
@@ -84,12 +97,21 @@ record ValueShape(
         if (type.isRecord()) {
             return RecordShape.of(type).constructor();
         }
-        for (var own : type.getDeclaredConstructors()) {
-            if (hasTransients && own.getParameterCount() == 0 && own.trySetAccessible()) {
-                return own;
-            }
-        }
-        return ObjectShape.blank(type);
+        var own = hasTransients ? withoutParameters(type) : null;
+        return own == null ? ObjectShape.blank(type) : own;
+    }
+
+    private static @Nullable Constructor<?> withoutParameters(Class<?> type) {
+        return Stream.of(type.getDeclaredConstructors())
+                .filter(own -> own.getParameterCount() == 0 && own.trySetAccessible())
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Creates a bean. If it has other fields than the stored ones, its constructor without parameters initializes them. */
+    Object initialized(Class<?> type, List<@Nullable Field> stored) throws ReflectiveOperationException {
+        var own = stored.containsAll(fields) ? null : withoutParameters(type);
+        return (own == null ? constructor : own).newInstance();
     }
 
     /** Refuses an object that would be another one without its transient fields. */
@@ -118,7 +140,7 @@ record ValueShape(
         var record = constructor.newInstance(components);
         for (int i = 0; i < components.length; i++) {
             if (components[i] instanceof Comparable<?> given
-                    && !given.equals(fields.get(i).get(record))) {
+                    && !Objects.equals(given, fields.get(i).get(record))) {
                 throw new CacheException(
                         "the constructor of " + record.getClass().getName() + " changes the component "
                                 + fields.get(i).getName());

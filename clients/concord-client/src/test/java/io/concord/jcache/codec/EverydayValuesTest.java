@@ -175,10 +175,9 @@ class EverydayValuesTest {
     }
 
     @Test
-    void a_plain_entry_may_change_only_as_java_serialization_allows() {
+    void a_plain_entry_loses_a_renamed_field() {
         assertThat(CODEC.decode(renamed(new Stock(1), "count", "total"))).isEqualTo(new Stock(0));
-        assertThatThrownBy(() -> CODEC.decode(renamed(new Price(1), "cents", "pence")))
-                .hasMessageContaining("fields have changed");
+        assertThat(CODEC.decode(renamed(new Price(1), "cents", "pence"))).isEqualTo(new Price(0));
     }
 
     @Test

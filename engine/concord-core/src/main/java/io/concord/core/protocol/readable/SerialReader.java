@@ -60,7 +60,8 @@ final class SerialReader {
     }
 
     static Structure read(ByteBuffer in) {
-        require(in.getShort() == STREAM_MAGIC && in.getShort() == STREAM_VERSION);
+        // The client sets the high byte of the version for values that earlier clients must not read.
+        require(in.getShort() == STREAM_MAGIC && (in.getShort() & 0xFF) == STREAM_VERSION);
         return new SerialReader(in).next(0);
     }
 
