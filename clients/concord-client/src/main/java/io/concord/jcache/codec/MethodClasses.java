@@ -1,8 +1,6 @@
 package io.concord.jcache.codec;
 
 import java.lang.reflect.Type;
-import java.util.Collection;
-import java.util.Collections;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
@@ -15,12 +13,13 @@ import java.util.function.Supplier;
  * and applications put parts of a result into other caches. Safe for use by several threads.
  *
  * <p>The application has not chosen these types as a filter. So a type allows only the subtypes in its own package, and a type of the
- * JDK or an interface without methods allows none.
+ * JDK or an interface without methods allows none. Values can also have the {@link Implementations}.
  */
 public final class MethodClasses {
     private final Set<Supplier<List<Type>>> known = ConcurrentHashMap.newKeySet();
     private final Queue<Supplier<List<Type>>> unread = new ConcurrentLinkedQueue<>();
     private final Set<Class<?>> classes = ConcurrentHashMap.newKeySet();
+    private final Implementations implementations = new Implementations();
 
     /** Adds types. They are read on first need, so an application that needs none starts no slower. */
     public void declare(Supplier<List<Type>> types) {
@@ -31,26 +30,43 @@ public final class MethodClasses {
         }
     }
 
-    /** Returns the declared classes, and their subtypes that were found so far. */
-    public Collection<Class<?>> all() {
+    private void readDeclarations() {
         // A supplier stays in the queue until its classes count, so a concurrent caller reads it, too.
         for (var types = unread.peek(); types != null; types = unread.peek()) {
-            classes.addAll(DeclaredTypes.ofMethods(types.get()));
+            var declared = types.get();
+            classes.addAll(DeclaredTypes.ofMethods(declared));
+            implementations.declare(declared);
             unread.remove(types);
         }
-        return Collections.unmodifiableSet(classes);
+    }
+
+    Implementations implementations() {
+        readDeclarations();
+        return implementations;
     }
 
     boolean contains(Class<?> type) {
-        if (!DeclaredTypes.isOfJdk(type) && all().stream().anyMatch(declared -> opens(declared, type))) {
+        readDeclarations();
+        if (!DeclaredTypes.isOfJdk(type)
+                && !Gadgets.contains(type)
+                && classes.stream().anyMatch(declared -> opens(declared, type))) {
             classes.addAll(DeclaredTypes.ofMethods(List.of(type)));
         }
-        return all().contains(type);
+        return classes.contains(type);
     }
 
     private static boolean opens(Class<?> declared, Class<?> subtype) {
         return declared.isAssignableFrom(subtype)
                 && declared.getPackageName().equals(subtype.getPackageName())
-                && (!declared.isInterface() || declared.getMethods().length > 0);
+                && isSpecific(declared);
+    }
+
+    static boolean isSpecific(Class<?> declared) {
+        try {
+            return !declared.isInterface() || declared.getMethods().length > 0;
+        } catch (NoClassDefFoundError e) {
+            // It has a method, which names a class of an absent library.
+            return true;
+        }
     }
 }
