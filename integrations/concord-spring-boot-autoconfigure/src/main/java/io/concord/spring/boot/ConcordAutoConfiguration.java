@@ -66,7 +66,7 @@ public final class ConcordAutoConfiguration {
         var builder = ConcordCacheManager.builder(null, connection.ofCaches());
         var names = Binder.get(environment).bind("spring.cache.cache-names", Bindable.listOf(String.class));
         var named = CacheNames.needBrackets(environment) ? ConcordCacheProperties.in(environment) : properties;
-        named.applyTo(builder, names.orElseGet(List::of));
+        named.applyTo(builder, names.orElseGet(List::of), environment);
         var loader = resources.getClassLoader();
         return loader == null ? builder : builder.classLoader(loader);
     }

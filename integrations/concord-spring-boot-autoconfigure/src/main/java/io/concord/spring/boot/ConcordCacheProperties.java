@@ -24,7 +24,7 @@ import org.springframework.core.env.Environment;
  * @param defaults Settings of all caches, unless a cache overrides them.
  * @param caches Settings of single caches by name, which override the defaults. In a name, '*' stands for any text.
  * @param createOnMissing Whether to create unnamed caches on first use. By default, true unless 'spring.cache.cache-names' is
- *     set.
+ *     set without the preset 'shared'.
  * @param transactionAware Whether to delay put, evict and clear within a Spring transaction until it has committed.
  * @param failAfterCommit Whether a change that fails after the commit throws its exception. By default, it is logged and counted.
  * @param enableStatistics Whether to count hits, misses and other operations, for meters and MBeans. Both presets enable this.
@@ -81,7 +81,11 @@ public record ConcordCacheProperties(
      *
      * @param names the caches of {@code spring.cache.cache-names}
      */
-    void applyTo(ConcordCacheManagerBuilder builder, List<String> names) {
+    void applyTo(ConcordCacheManagerBuilder builder, List<String> names, Environment environment) {
+        // This comes first, because a later pattern of the builder replaces an equal one.
+        if (createOnMissing == null && !names.isEmpty()) {
+            UnlistedCaches.allowOnlyShared(builder, environment);
+        }
         var all = defaults.over(CacheSettings.DEFAULTS, PREFIX + ".defaults");
         requireLocal(all, defaults.values(), "defaults");
         builder.cacheDefaults(all).initialCacheNames(new LinkedHashSet<>(names));
@@ -94,8 +98,7 @@ public record ConcordCacheProperties(
                 builder.withCache(name, settings);
             }
         });
-        // As with Boot's other cache managers, a list of names is complete unless the application says otherwise.
-        if (createOnMissing == null ? !names.isEmpty() : !createOnMissing) {
+        if (Boolean.FALSE.equals(createOnMissing)) {
             builder.disableCreateOnMissingCache();
         }
         if (transactionAware) {

@@ -68,6 +68,7 @@ final class JCacheSettings implements BeanPostProcessor, PriorityOrdered, SmartI
                 "Hibernate does not pass it to Concord; remove the prefix spring.jpa.properties");
         if (beans.containsBean("concordCacheManagerBuilder")) {
             warnOfOldCache();
+            warn(RedisDatabase.ignoredSetting(environment).stream(), RedisDatabase.REASON);
             warn(
                     settings("spring.cache.jcache.config"),
                     "Concord is the cache manager; use concord.cache, or set spring.cache.type=jcache to read a file of Ehcache 3");

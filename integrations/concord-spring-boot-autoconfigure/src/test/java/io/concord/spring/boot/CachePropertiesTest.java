@@ -165,6 +165,30 @@ class CachePropertiesTest {
                 });
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "cache.preset=shared, true",
+        "cache.defaults.preset=shared, true",
+        "client.preset=shared, true",
+        "cache.preset=local, false",
+        "cache.preset=shared client.preset=local, false",
+        "cache.preset=shared cache.defaults.values=local, false",
+        "cache.preset=shared cache.create-on-missing=false, false",
+        "cache.caches.orders.preset=shared, true",
+        "cache.caches[ord*].preset=shared, true",
+        "client.caches.orders.preset=shared, true",
+        "client.caches[ord*].preset=shared, true",
+        "client.caches.orders.preset=local, false",
+        "cache.caches.codes.preset=shared client.caches.carts.preset=shared, false"
+    })
+    void the_shared_preset_creates_a_cache_that_cache_names_omits(String settings, boolean isCreated) {
+        Applications.withCaching()
+                .withPropertyValues("spring.cache.cache-names=books")
+                .withPropertyValues(settings.replaceAll("\\S+", "concord.$0").split(" ", -1))
+                .run(context ->
+                        assertThat(manager(context).getCache("orders") != null).isEqualTo(isCreated));
+    }
+
     @Test
     void create_on_missing_also_works_with_cache_names() {
         Applications.withCaching()

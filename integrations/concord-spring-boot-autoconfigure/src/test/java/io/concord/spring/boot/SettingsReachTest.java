@@ -135,6 +135,36 @@ class SettingsReachTest {
     }
 
     @ParameterizedTest
+    @ValueSource(
+            strings = {"spring.data.redis.database=3", "spring.data.redis.url=redis://alice:secret@localhost:6379/12"})
+    void a_database_of_redis_gets_a_warning_with_the_remedy(String setting) {
+        application("", "concord.cache.preset=shared " + setting)
+                .run(context -> assertThat(log)
+                        .filteredOn(line -> line.contains("spring.data.redis"))
+                        .singleElement()
+                        .asString()
+                        .contains("WARNING", setting.replaceAll("=.*", " has no effect"), "concord.client.cache-prefix")
+                        .doesNotContain("secret"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "database=0",
+                "database=${UNSET}",
+                "url=redis://localhost:6379",
+                "url=redis://localhost/0",
+                "database=3 concord.client.cache-prefix=staging.",
+                "database=3 concord.cache.defaults.key-prefix=staging"
+            })
+    void the_default_database_of_redis_or_a_replaced_one_gets_no_warning(String settings) {
+        application("", "spring.data.redis." + settings).run(context -> {
+            assertThat(context).hasNotFailed();
+            assertThat(log).noneMatch(line -> line.contains("spring.data.redis"));
+        });
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"", "jcache"})
     void each_context_has_its_own_manager(String type) {
         var application =
