@@ -156,6 +156,7 @@
     <mariadb.version>3.5.11</mariadb.version>
     <datasource-proxy.version>1.11.0</datasource-proxy.version>
     <mybatis.version>3.5.19</mybatis.version>
+    <mybatis-plus.version>3.5.12</mybatis-plus.version>
     <mybatis-spring.version>3.0.5</mybatis-spring.version>
     <!-- The last line for Java 17. -->
     <jooq.version>3.19.40</jooq.version>

@@ -2,6 +2,8 @@ package io.concord.jdbc.redis;
 
 import io.concord.embedded.EmbeddedConcord;
 import jakarta.persistence.EntityManagerFactory;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import javax.sql.DataSource;
 import org.springframework.boot.WebApplicationType;
@@ -14,6 +16,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
+import org.springframework.core.io.DefaultResourceLoader;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.orm.jpa.EntityManagerHolder;
@@ -42,11 +45,12 @@ record Instance(ConfigurableApplicationContext context) implements AutoCloseable
 
         @Bean
         LocalContainerEntityManagerFactoryBean entityManagerFactory(DataSource database) {
-            var withoutEntities = new LocalContainerEntityManagerFactoryBean();
-            withoutEntities.setDataSource(database);
-            withoutEntities.setManagedTypes(PersistenceManagedTypes.of());
-            withoutEntities.setJpaVendorAdapter(new HibernateJpaVendorAdapter());
-            return withoutEntities;
+            var factory = new LocalContainerEntityManagerFactoryBean();
+            factory.setDataSource(database);
+            factory.setManagedTypes(PersistenceManagedTypes.of(Products.Product.class.getName()));
+            factory.setJpaPropertyMap(Map.of("hibernate.hbm2ddl.auto", "update"));
+            factory.setJpaVendorAdapter(new HibernateJpaVendorAdapter());
+            return factory;
         }
     }
 
@@ -64,17 +68,29 @@ record Instance(ConfigurableApplicationContext context) implements AutoCloseable
         }
     }
 
+    /** @param classes has the release of the application's values */
+    record Setup(ClassLoader classes, boolean isTransactionAware, List<Class<?>> beans) {
+        Setup(boolean isTransactionAware, Class<?>... beans) {
+            this(Instance.class.getClassLoader(), isTransactionAware, List.of(beans));
+        }
+    }
+
     /** Leaves out Spring Boot, so that no bean of Concord takes part. */
-    static Instance with(Redis redis, Class<?> transactions, boolean isTransactionAware) {
+    static Instance with(Redis redis, Provider provider, Setup setup) {
         var context = new AnnotationConfigApplicationContext();
-        context.register(Application.class, transactions);
-        context.registerBean(CacheManager.class, () -> redis.manager(isTransactionAware));
+        context.register(Application.class);
+        setup.beans().forEach(context::register);
+        context.registerBean(
+                CacheManager.class, () -> redis.manager(provider, setup.classes(), setup.isTransactionAware()));
         context.refresh();
         return new Instance(context);
     }
 
-    static Instance with(EmbeddedConcord store, Class<?> transactions, boolean isTransactionAware) {
-        return new Instance(new SpringApplicationBuilder(Application.class, transactions, Starter.class)
+    static Instance with(EmbeddedConcord store, Setup setup) {
+        return new Instance(new SpringApplicationBuilder(Application.class)
+                .sources(setup.beans().toArray(Class<?>[]::new))
+                .sources(Starter.class)
+                .resourceLoader(new DefaultResourceLoader(setup.classes()))
                 .web(WebApplicationType.NONE)
                 .properties(System.getProperty("redis.against", "concord.cache.preset=shared")
                         .split(",", -1))
@@ -82,7 +98,7 @@ record Instance(ConfigurableApplicationContext context) implements AutoCloseable
                         "spring.main.banner-mode=off",
                         "concord.cache.caches.strict.allow-null-values=false",
                         "concord.cache.caches.brief.time-to-live=300ms",
-                        "concord.cache.transaction-aware=" + isTransactionAware,
+                        "concord.cache.transaction-aware=" + setup.isTransactionAware(),
                         "concord.client.timeout-millis=30000",
                         "concord.client.endpoints=" + store.endpoint(),
                         "concord.client.token=" + store.token())
@@ -91,6 +107,10 @@ record Instance(ConfigurableApplicationContext context) implements AutoCloseable
 
     Tallies tallies() {
         return context.getBean(Tallies.class);
+    }
+
+    <T> T bean(Class<T> type) {
+        return context.getBean(type);
     }
 
     Cache cache() {

@@ -2,6 +2,7 @@ package io.concord.jdbc.redis;
 
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.annotation.JsonAutoDetect;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Path;
@@ -11,6 +12,9 @@ import org.springframework.data.redis.cache.RedisCacheConfiguration;
 import org.springframework.data.redis.cache.RedisCacheManager;
 import org.springframework.data.redis.cache.RedisCacheWriter;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
+import org.springframework.data.redis.serializer.GenericJacksonJsonRedisSerializer;
+import org.springframework.data.redis.serializer.RedisSerializationContext.SerializationPair;
+import org.springframework.data.redis.serializer.RedisSerializer;
 
 /** A process of {@code redis-server}, which must be on the {@code PATH}. */
 final class Redis implements AutoCloseable {
@@ -38,16 +42,31 @@ final class Redis implements AutoCloseable {
     }
 
     /** The manager waits for its writes. By default, Spring Data Redis 4 does not, and its answers would depend on timing. */
-    CacheManager manager(boolean isTransactionAware) {
+    CacheManager manager(Provider provider, ClassLoader classes, boolean isTransactionAware) {
+        var serializer = provider == Provider.REDIS_JSON ? json(classes) : RedisSerializer.java(classes);
+        var defaults = RedisCacheConfiguration.defaultCacheConfig(classes)
+                .serializeValuesWith(SerializationPair.fromSerializer(serializer));
         var builder = RedisCacheManager.builder(
                         RedisCacheWriter.create(connections, writer -> writer.immediateWrites()))
-                .withCacheConfiguration(
-                        Tallies.STRICT_CACHE,
-                        RedisCacheConfiguration.defaultCacheConfig().disableCachingNullValues())
-                .withCacheConfiguration(
-                        Tallies.BRIEF_CACHE,
-                        RedisCacheConfiguration.defaultCacheConfig().entryTtl(Duration.ofMillis(300)));
+                .cacheDefaults(defaults)
+                .withCacheConfiguration(Tallies.STRICT_CACHE, defaults.disableCachingNullValues())
+                .withCacheConfiguration(Tallies.BRIEF_CACHE, defaults.entryTtl(Duration.ofMillis(300)));
         return (isTransactionAware ? builder.transactionAware() : builder).build();
+    }
+
+    private static RedisSerializer<Object> json(ClassLoader classes) {
+        return GenericJacksonJsonRedisSerializer.builder()
+                .enableUnsafeDefaultTyping()
+                .customize(mapper -> mapper.typeFactory(mapper.typeFactory().withClassLoader(classes))
+                        .changeDefaultVisibility(
+                                visible -> visible.withFieldVisibility(JsonAutoDetect.Visibility.NON_PRIVATE)))
+                .build();
+    }
+
+    void configure(String setting, String value) {
+        try (var connection = connections.getConnection()) {
+            connection.serverCommands().setConfig(setting, value);
+        }
     }
 
     @Override

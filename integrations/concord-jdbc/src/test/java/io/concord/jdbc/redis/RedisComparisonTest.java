@@ -20,9 +20,7 @@ import static org.awaitility.Awaitility.await;
 import io.concord.embedded.EmbeddedConcord;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,8 +28,8 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
-import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -50,8 +48,8 @@ class RedisComparisonTest {
     private static final long SEED = Long.getLong("random.seed", 1);
     private static final int PROGRAMS = Integer.getInteger("redis.programs", 200);
 
-    private final Deque<AutoCloseable> started = new ArrayDeque<>();
     private final Map<Boolean, Rivals> byAwareness = new HashMap<>();
+    private Servers servers;
 
     private record Answers(List<String> redis, List<String> concord) {
         boolean differ() {
@@ -100,32 +98,22 @@ class RedisComparisonTest {
 
     @BeforeAll
     void start(@TempDir Path directory) throws IOException {
-        var redis = closedLater(new Redis(directory));
-        var store = closedLater(EmbeddedConcord.start());
+        servers = new Servers(directory, EmbeddedConcord.builder());
         for (boolean isAware : List.of(false, true)) {
             byAwareness.put(
-                    isAware,
-                    new Rivals(
-                            two(on -> Instance.with(redis, on, isAware)),
-                            two(on -> Instance.with(store, on, isAware)),
-                            isAware));
+                    isAware, new Rivals(two(Provider.REDIS_JDK, isAware), two(Provider.CONCORD, isAware), isAware));
         }
     }
 
-    private List<Instance> two(Function<Class<?>, Instance> start) {
-        return List.of(closedLater(start.apply(Instance.OnJpa.class)), closedLater(start.apply(Instance.OnJdbc.class)));
-    }
-
-    private <T extends AutoCloseable> T closedLater(T running) {
-        started.push(running);
-        return running;
+    private List<Instance> two(Provider provider, boolean isTransactionAware) {
+        return Stream.of(Instance.OnJpa.class, Instance.OnJdbc.class)
+                .map(transactions -> servers.start(provider, new Instance.Setup(isTransactionAware, transactions)))
+                .toList();
     }
 
     @AfterAll
-    void stop() throws Exception {
-        for (var each : started) {
-            each.close();
-        }
+    void stop() {
+        servers.close();
     }
 
     private Rivals rivals(boolean isTransactionAware) {
@@ -136,9 +124,11 @@ class RedisComparisonTest {
     @ValueSource(booleans = {false, true})
     void generated_programs_have_the_same_answers(boolean isTransactionAware) {
         var random = new Random(SEED);
+        var withJdk = rivals(isTransactionAware);
+        var withJson = new Rivals(two(Provider.REDIS_JSON, isTransactionAware), withJdk.concord(), isTransactionAware);
 
         for (int number = 0; number < PROGRAMS; number++) {
-            rivals(isTransactionAware).assertAgree(Step.program(random));
+            (number % 2 == 0 ? withJdk : withJson).assertAgree(Step.program(random));
         }
     }
 
@@ -211,7 +201,7 @@ class RedisComparisonTest {
     }
 
     @Test
-    void only_redis_takes_a_number_and_its_text_for_one_key() {
+    void only_redis_finds_the_put_of_a_number_under_its_text() {
         var found = new ArrayList<Boolean>();
 
         rivals(false).each((one, other) -> {

@@ -8,6 +8,9 @@ final class Tally implements Serializable {
 
     int count;
 
+    /** For Jackson. */
+    Tally() {}
+
     Tally(int count) {
         this.count = count;
     }
