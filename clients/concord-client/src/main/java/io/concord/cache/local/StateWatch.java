@@ -9,6 +9,7 @@ import io.concord.core.operation.Invalidated.Slot;
 import io.concord.jcache.api.DerivedValue;
 import io.concord.jcache.api.ResultPolicy;
 import io.concord.jcache.codec.LocalKeys;
+import io.concord.jcache.codec.NullValues;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -29,8 +30,6 @@ import org.jspecify.annotations.Nullable;
 /** Shows the misses, loads and puts of a cache to its {@link StateSigns}, and logs their warning. A hit never comes here. */
 public record StateWatch(LocalBackend entries) {
     static final String FACT = "has local values, but is used as shared state";
-
-    private static final String SPRING_NULL = "org.springframework.cache.support.NullValue";
 
     /** Spring Boot needs brackets around other names. */
     private static final Pattern PLAIN_NAME = Pattern.compile("[\\w-]+");
@@ -178,7 +177,6 @@ public record StateWatch(LocalBackend entries) {
         if (PLAIN_COLLECTIONS.contains(value.getClass())) {
             return value instanceof Map<?, ?> map ? map.isEmpty() : ((Collection<?>) value).isEmpty();
         }
-        return value.getClass().getName().equals(SPRING_NULL)
-                || EMPTY_VALUES.stream().anyMatch(empty -> empty.equals(value));
+        return NullValues.isOne(value) || EMPTY_VALUES.stream().anyMatch(empty -> empty.equals(value));
     }
 }

@@ -99,8 +99,11 @@ public record EntryStore<K, V>(
         return new EntryState<>(decoded(entry), entry.revision(), entry.version());
     }
 
-    /** Reads a put even if its classes have changed, because it may be the only copy. */
+    /** Reads a put even if its classes have changed, because it may be the only copy. A load of changed classes is a miss. */
     public @Nullable V decoded(Entry entry) {
+        if (resultType == null && CacheTags.isLoad(entry)) {
+            return expecting(Object.class).decoded(entry.key(), entry.value());
+        }
         if (resultType != null && CacheTags.isPut(entry)) {
             try {
                 return values.decodePut(LongKeys.valueOf(entry.key(), entry.value()), resultType);

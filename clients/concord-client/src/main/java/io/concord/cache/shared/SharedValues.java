@@ -7,6 +7,7 @@ import io.concord.cache.store.Backend.EntrySlot;
 import io.concord.cache.store.Backend.FillResult;
 import io.concord.cache.store.Caller;
 import io.concord.cache.store.OwnWrites;
+import io.concord.cache.store.Retention;
 import io.concord.cache.store.Scope;
 import io.concord.cache.store.ValueStore;
 import io.concord.core.model.Key;
@@ -101,7 +102,7 @@ public final class SharedValues implements ValueStore {
 
         return slot.read()
                 .thenCompose(read -> read.value() == null
-                        ? putIfAbsent(slot, value, tags, false)
+                        ? putIfAbsent(slot, value, tags, cluster.retention() == Retention.PUTS)
                         : CompletableFuture.completedFuture(new FillResult(false, read.value())))
                 .exceptionallyCompose(failure -> failure.getCause() instanceof UndecodableException cause
                                 && writes.policy().isMiss(cause)

@@ -57,6 +57,10 @@ final class AllowList {
         return allows;
     }
 
+    boolean hasSharedPreset() {
+        return preset.isOn();
+    }
+
     /** Returns whether the class is allowed, but needs an {@link ExtendedStream}. */
     boolean isExtension(Class<?> type) {
         return allows(type) && extensions.contains(element(type));

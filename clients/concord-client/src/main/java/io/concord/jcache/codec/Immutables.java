@@ -35,7 +35,7 @@ public final class Immutables {
             Locale.class,
             Currency.class,
             Class.class);
-    private static final String SPRING_NULL = "org.springframework.cache.support.NullValue";
+
     private static final Pattern COLLECTION =
             Pattern.compile("java[.]util[.](ImmutableCollections[$].*|Collections[$](Empty|Singleton)(List|Set|Map))");
     /** Has no maps, because a read can change the order of a {@code LinkedHashMap}. */
@@ -90,7 +90,7 @@ public final class Immutables {
     public static boolean isSimpleClass(Class<?> type) {
         return SIMPLE.contains(type)
                 || Enum.class.isAssignableFrom(type)
-                || type.getName().equals(SPRING_NULL)
+                || type.getName().equals(NullValues.CLASS)
                 || (type.getPackageName().equals("java.time") && !Throwable.class.isAssignableFrom(type));
     }
 

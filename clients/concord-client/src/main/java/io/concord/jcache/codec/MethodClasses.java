@@ -1,6 +1,8 @@
 package io.concord.jcache.codec;
 
 import java.lang.reflect.Type;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
@@ -38,6 +40,12 @@ public final class MethodClasses {
             implementations.declare(declared);
             unread.remove(types);
         }
+    }
+
+    /** Returns the declared classes, and their subtypes that were found so far. */
+    public Collection<Class<?>> all() {
+        readDeclarations();
+        return Collections.unmodifiableSet(classes);
     }
 
     Implementations implementations() {

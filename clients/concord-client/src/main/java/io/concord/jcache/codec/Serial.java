@@ -107,7 +107,7 @@ record Serial(AllowList allowed, ClassLoader loader, SerialSettings settings, Sh
         try {
             return readAsWritten(bytes, purpose);
         } catch (UndecodableException e) {
-            var adapted = purpose == ValueInput.Purpose.ENTRY && bytes.length <= settings.bytesMax()
+            var adapted = purpose == ValueInput.Purpose.PUT && bytes.length <= settings.bytesMax()
                     ? GraphReader.adapted(bytes, this)
                     : null;
             if (adapted == null) {

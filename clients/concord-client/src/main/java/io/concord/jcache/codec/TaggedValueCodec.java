@@ -100,7 +100,8 @@ record TaggedValueCodec<V>(Class<V> type, Serial serial, long compressFromBytes,
 
     @Override
     public V decode(Value value) {
-        return declared(read(value, ValueInput.Purpose.ENTRY));
+        return declared(
+                read(value, serial.allowed().hasSharedPreset() ? ValueInput.Purpose.PUT : ValueInput.Purpose.ENTRY));
     }
 
     private Object read(Value value, ValueInput.Purpose purpose) {

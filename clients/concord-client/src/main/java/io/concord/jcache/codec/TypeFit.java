@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Checks a stored result against a generic type, down to the elements of its collections and the fields of its objects. */
 final class TypeFit {
-    private static final String SPRING_NULL = "org.springframework.cache.support.NullValue";
 
     private final Shapes shapes;
     private final Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -79,7 +78,7 @@ final class TypeFit {
 
     /** Exceptions always fit, because methods cache those that they throw. */
     static boolean fits(Object result, Type type, Shapes shapes) {
-        if (result.getClass().getName().equals(SPRING_NULL)) {
+        if (NullValues.isOne(result)) {
             return !(type instanceof Class<?> plain && plain.isPrimitive() && plain != void.class);
         }
         return result instanceof Throwable || new TypeFit(shapes).fits(result, Resolved.ANY.resolve(type));

@@ -30,7 +30,7 @@ public interface ValueCodec<V> {
     V decode(Value value);
 
     /**
-     * Like {@link #decode}, for a cached method that finds a put. A put may be the only copy, so it never counts as a miss.
+     * Like {@link #decode}, for a cached method that finds a put.
      *
      * @throws io.concord.jcache.api.UndecodableException if the value cannot be read, or does not fit the type
      */

@@ -22,8 +22,10 @@ import org.jspecify.annotations.Nullable;
 final class ValueInput extends FilteredInput {
     /** The reason for reading, which decides about additional checks. */
     enum Purpose {
-        /** The value may be the only copy, so fields are matched by name. */
+        /** Serializable classes may have changed as far as Java serialization allows. */
         ENTRY,
+        /** The value may be a put of {@code preset=shared}, so fields are matched by name. */
+        PUT,
         /** The value can be loaded again, so any change of fields refuses it. */
         RESULT,
         /** The value is about to be stored. */
@@ -120,7 +122,7 @@ final class ValueInput extends FilteredInput {
             }
         }
         if (!shape.layout().equals(layout)) {
-            if (purpose != Purpose.ENTRY) {
+            if (purpose != Purpose.PUT) {
                 throw changed(type);
             }
             var fields = ChangedFields.match((String) layout, type, shape);

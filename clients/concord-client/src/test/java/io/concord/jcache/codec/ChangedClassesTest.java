@@ -240,6 +240,7 @@ class ChangedClassesTest {
         return new Codecs(
                         ChangedClassesTest.class.getClassLoader(),
                         SerialSettings.defaults().withFilter(filter))
+                .allowing(new MethodClasses(), () -> true)
                 .values(Object.class);
     }
 }

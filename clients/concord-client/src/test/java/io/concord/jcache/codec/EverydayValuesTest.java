@@ -175,9 +175,10 @@ class EverydayValuesTest {
     }
 
     @Test
-    void a_plain_entry_loses_a_renamed_field() {
+    void a_plain_entry_may_change_only_as_java_serialization_allows() {
         assertThat(CODEC.decode(renamed(new Stock(1), "count", "total"))).isEqualTo(new Stock(0));
-        assertThat(CODEC.decode(renamed(new Price(1), "cents", "pence"))).isEqualTo(new Price(0));
+        assertThatThrownBy(() -> CODEC.decode(renamed(new Price(1), "cents", "pence")))
+                .hasMessageContaining("fields have changed");
     }
 
     @Test

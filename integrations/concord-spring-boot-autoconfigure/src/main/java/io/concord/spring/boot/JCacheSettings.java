@@ -80,20 +80,26 @@ final class JCacheSettings implements BeanPostProcessor, PriorityOrdered, SmartI
 
     private void warnOfOldCache() {
         var old = new OldCache(environment);
-        boolean hasPreset = StarterSettings.in(environment).entrySet().stream()
-                .anyMatch(setting -> setting.toString().matches("(?i).*[.]preset=\\s*(local|shared)\\s*"));
-        var adopted = hasPreset ? old.origin.replaceAll("[.-]", "") : "";
+        boolean isAdopted = hasSetting("preset", "local|shared")
+                && (!old.origin.equals(OldCache.CAFFEINE_SPEC) || hasSetting("preset|values", "local"));
+        var adopted = isAdopted ? old.origin.replaceAll("[.-]", "") : "";
         warn(
                 Stream.of("redis", "caffeine")
                         .flatMap(other -> settings("spring.cache." + other))
                         .filter(name -> !name.replaceAll("[.-]", "").equals(adopted)),
                 "Concord is the cache manager; use concord.cache");
-        if (hasPreset) {
+        if (isAdopted) {
             old.warnOfIgnoredOptions();
         }
         if (beans instanceof ConfigurableListableBeanFactory all) {
             OldCache.warnOfBeans(all);
         }
+    }
+
+    /** Both arguments are regular expressions. */
+    private boolean hasSetting(String name, String value) {
+        return StarterSettings.in(environment).entrySet().stream()
+                .anyMatch(setting -> setting.toString().matches("(?i).*[.](" + name + ")=\\s*(" + value + ")\\s*"));
     }
 
     private void warnWithoutSpringManager() {

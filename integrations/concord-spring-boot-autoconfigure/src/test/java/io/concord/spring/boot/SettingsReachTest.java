@@ -121,6 +121,7 @@ class SettingsReachTest {
         "'', spring.jpa.properties.concord.client.values=local, jpa.properties.concord.client.values",
         "'', spring.cache.redis.time-to-live=1h, redis.time-to-live",
         "'', concord.cache.preset=shared spring.cache.redis.time-to-live=1h spring.cache.redis.key-prefix=a, redis.key-prefix",
+        "'', concord.cache.preset=shared spring.cache.caffeine.spec=maximumSize=500, spring.cache.caffeine.spec",
         "'', concord.cache.caches.pages.preset=local spring.cache.caffeine.spec=weakKeys, weakKeys in spring.cache.caffeine.spec",
         "'', concord.cache.defaults.time-to-live=1h concord.client.caches.books.time-to-live=1m, time-to-idle",
         "'', concord.cache.defaults.time-to-idle=1h concord.client.near-cache=validated, near-cache"

@@ -63,19 +63,9 @@ abstract class MethodContract extends SharedContract {
     }
 
     /** With {@code evictable=false}, a load has no mark, like that of an earlier client. */
-    @ParameterizedTest
-    @ValueSource(strings = {"preset=shared", "evictable=false"})
-    final void a_load_of_a_changed_class_is_loaded_again_once(String setting) {
-        var cache = start(setting);
-        source.row = new OldCart("tea");
-        cache.load("alice");
-        rename("OldCart", "NewCart");
-        source.row = new NewCart("tea", "WINTER");
-
-        cache.load("alice");
-
-        assertThat(cache.read("alice")).isEqualTo(source.row);
-        assertThat(source.loads).hasValue(2);
+    @Test
+    final void an_unmarked_load_of_a_changed_class_is_loaded_again_once() {
+        requireOneReload(start("evictable=false"));
     }
 
     @Test

@@ -88,11 +88,12 @@ abstract class SharedContract {
         var properties = new Properties();
         properties.put("concord.client.endpoints", store.address());
         properties.put("concord.client.preset", "shared");
-        properties.put("concord.client.undecodable", "miss");
+
         properties.put("concord.client.serial-filter", "io.concord.contract.**");
         for (var setting : settings) {
             var parts = setting.split("=", 2);
-            properties.put("concord.client.caches." + CACHE + "." + parts[0], parts[1]);
+            var prefix = parts[0].equals("undecodable") ? "concord.client." : "concord.client.caches." + CACHE + ".";
+            properties.put(prefix + parts[0], parts[1]);
         }
         var manager = new ConcordCachingProvider().getCacheManager(null, null, properties);
         open.push(manager);
@@ -193,8 +194,25 @@ abstract class SharedContract {
     }
 
     @Test
+    final void a_load_of_a_changed_class_is_loaded_again_once() {
+        requireOneReload(start());
+    }
+
+    final void requireOneReload(Instance cache) {
+        source.row = new OldCart("tea");
+        cache.load("alice");
+        rename("OldCart", "NewCart");
+        source.row = new NewCart("tea", "WINTER");
+
+        cache.load("alice");
+
+        assertThat(cache.read("alice")).isEqualTo(source.row);
+        assertThat(source.loads).hasValue(2);
+    }
+
+    @Test
     final void a_load_never_replaces_a_put_that_it_cannot_read() {
-        var cache = start();
+        var cache = start("undecodable=miss");
         cache.put("alice", new OldCart("tea"));
         rename("OldCart", "NoClass");
 

@@ -11,6 +11,7 @@ import java.util.stream.IntStream;
 import javax.cache.CacheManager;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.springframework.cache.Cache;
 import org.springframework.cache.annotation.CacheEvict;
 import org.springframework.cache.annotation.CachePut;
 import org.springframework.cache.annotation.Cacheable;
@@ -60,11 +61,26 @@ class SharedSpringTest extends MethodContract {
         return new Instance(carts::read, carts::put, carts::evict);
     }
 
+    private Cache cacheOfLastInstance(String name) {
+        var context = (AnnotationConfigApplicationContext) open.getFirst();
+        return requireNonNull(context.getBean(ConcordCacheManager.class).getCache(name));
+    }
+
+    @Test
+    void put_if_absent_replaces_a_load_of_a_changed_class() {
+        source.row = new OldCart("tea");
+        start().load("alice");
+        rename("OldCart", "NewCart");
+
+        assertThat(cacheOfLastInstance(CACHE).putIfAbsent("alice", "coffee")).isNull();
+
+        assertThat(cacheOfLastInstance(CACHE).get("alice", String.class)).isEqualTo("coffee");
+    }
+
     @Test
     void the_cache_default_drops_its_loads_and_leaves_room_for_other_data() {
         start();
-        var context = (AnnotationConfigApplicationContext) open.getFirst();
-        var cache = requireNonNull(context.getBean(ConcordCacheManager.class).getCache("default"));
+        var cache = cacheOfLastInstance("default");
 
         IntStream.range(0, 30).forEach(key -> cache.get(key, () -> LARGE));
         assertThatThrownBy(() -> IntStream.range(100, 130).forEach(key -> cache.put(key, LARGE)))
