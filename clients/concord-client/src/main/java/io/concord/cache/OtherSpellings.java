@@ -48,7 +48,10 @@ record OtherSpellings(ClusterBackend cluster, KeySpellings spellings) {
         return cluster.requests().connection().together(() -> {
             var found = change.get();
             for (var name : names) {
-                found = found.thenCombine(call.evictAlias(name, () -> remove(name, isPut)), Boolean::logicalOr);
+                Supplier<CompletionStage<Boolean>> removal = () -> remove(name, isPut);
+                found = found.thenCombine(
+                        isPut ? call.evictBesidePut(name, removal) : call.evictAlias(name, removal),
+                        Boolean::logicalOr);
             }
             return found;
         });

@@ -393,6 +393,14 @@ public record TransactionalCall(
         return submit(CacheChange.evicting(cache, slot.scope(), null));
     }
 
+    /** Like {@link #evictAlias}, for {@link OtherSpellings}. After the commit, no load can read the old row, so one removal is enough. */
+    CompletionStage<Boolean> evictBesidePut(Key name, Supplier<CompletionStage<Boolean>> removal) {
+        var transaction = transactionOfChange();
+        return transaction != null && transaction.open().isEnding() && transaction.outer() == null
+                ? cache.changeOrPostpone(new Scope.One(name), removal)
+                : evictAlias(name, removal);
+    }
+
     /** Evicts another name of a key. */
     public CompletionStage<Boolean> evictAlias(Key name, Supplier<CompletionStage<Boolean>> removal) {
         return submit(CacheChange.evicting(cache, new Scope.One(name), removal));

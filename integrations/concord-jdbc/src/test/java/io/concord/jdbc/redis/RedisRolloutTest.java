@@ -2,6 +2,7 @@ package io.concord.jdbc.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -85,12 +86,14 @@ class RedisRolloutTest extends TwoInstances {
 
     @ParameterizedTest
     @EnumSource
-    void an_unreadable_put_fails_the_read_and_stays(Provider provider) throws Exception {
+    void an_unreadable_put_fails_a_direct_read_and_stays(Provider provider) throws Exception {
         var ofOld = first(provider).bean(Carts.class);
         var ofNext = second(provider).bean(Carts.class);
         ofNext.save("alice", next.create("Gift", "tea"));
 
-        assertThatThrownBy(() -> ofOld.find("alice", null)).isInstanceOf(RuntimeException.class);
+        var failure = catchThrowable(() -> ofOld.find("alice", null));
+
+        assertThat(failure == null).as("the method runs uncached").isEqualTo(provider == Provider.CONCORD);
         assertThatThrownBy(() -> first(provider).cache().get("alice", () -> "nothing"))
                 .isInstanceOf(RuntimeException.class);
 
