@@ -7,6 +7,7 @@ final class Ballots {
     static void onPreVote(Member member, Role role, Envelope envelope, Message.PreVote vote) {
         var granted = envelope.term() > member.term()
                 && !role.hasLiveLeader()
+                && !member.promise().holds()
                 && isUpToDate(member, vote.lastIndex(), vote.lastTerm());
         // A grant carries the term of the pre-vote; a refusal carries this member's own term.
         member.early(envelope.from(), granted ? envelope.term() : member.term(), new Message.PreVoteAnswer(granted));
@@ -18,6 +19,7 @@ final class Ballots {
         // Not even the same id gets the vote again: the second request may come from another process with that id.
         var free = member.hardState().votedFor() == null || !member.guards(Safeguard.VOTE_ONCE);
         var granted = free
+                && (vote.transfer() || !member.promise().holds())
                 && (role.leader() == null || !member.guards(Safeguard.VOTE_ONCE))
                 && isUpToDate(member, vote.lastIndex(), vote.lastTerm());
         if (granted) {

@@ -27,7 +27,7 @@ final class Candidate extends Role {
     @Override
     void begin() {
         if (transfer) {
-            stand();
+            stand(true);
         } else {
             ask();
         }
@@ -85,21 +85,22 @@ final class Candidate extends Role {
         standIfMajority();
     }
 
-    private void stand() {
+    /** @param isRequested whether the leader has asked for this election. A later one must respect the next leader's lease */
+    private void stand(boolean isRequested) {
         standing = true;
         votes.clear();
         member.voteForSelf();
         var election = member.settings().electionMillis();
         deadlineMillis = member.now() + election / 4 + member.random(election / 2);
         member.broadcastToVoters(
-                member.term(), new Message.Vote(member.storage().lastIndex(), member.lastTerm(), transfer));
+                member.term(), new Message.Vote(member.storage().lastIndex(), member.lastTerm(), isRequested));
         votes.put(member.self().id(), member.self().incarnation());
         leadIfElected();
     }
 
     private void standIfMajority() {
-        if (isMajority(willing)) {
-            stand();
+        if (isMajority(willing) && !member.promise().holds()) {
+            stand(false);
         }
     }
 

@@ -39,7 +39,12 @@ public final class Consensus {
     /** Starts an election without waiting for the timeout, if this member may lead and knows no leader. */
     public void campaign(long now) {
         member.advance(now);
-        if (leader() == null && member.mayLead()) {
+        if (leader() != null || !member.mayLead()) {
+            return;
+        }
+        if (member.role() instanceof Follower follower) {
+            follower.endTimeout();
+        } else {
             member.become(new Candidate(member, false));
         }
     }
@@ -85,6 +90,11 @@ public final class Consensus {
         } else if (leaderId != null) {
             member.early(leaderId, new Message.ReadQuestion(id));
         }
+    }
+
+    /** Returns the time before which no other member can be elected; {@link Long#MIN_VALUE} without a {@link LeaderLease}. */
+    public long leaseEndMillis() {
+        return member.role() instanceof Leader leader ? leader.leaseEndMillis() : LeaderLease.NONE;
     }
 
     /** Appends a checkpoint, at which the members compare their states. Does nothing if this member does not lead. */

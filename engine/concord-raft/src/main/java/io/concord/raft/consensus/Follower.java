@@ -33,7 +33,9 @@ final class Follower extends Role {
 
     @Override
     void tick() {
-        if (member.now() >= deadlineMillis && member.mayLead()) {
+        if (member.now() >= deadlineMillis
+                && member.mayLead()
+                && !member.promise().holds()) {
             member.become(new Candidate(member, false));
         }
     }
@@ -68,6 +70,12 @@ final class Follower extends Role {
                 member.now() + member.random(member.settings().electionMillis() / ELECTION_TIMEOUT_DIVISOR));
     }
 
+    /** Starts an election as soon as this member's promise allows it. */
+    void endTimeout() {
+        deadlineMillis = member.now();
+        tick();
+    }
+
     /** Restarts the election timeout. Also called after a vote, so that the candidate has time to win. */
     void restartTimeout() {
         deadlineMillis = member.now() + member.electionTimeoutMillis();
@@ -82,6 +90,7 @@ final class Follower extends Role {
             leaderCommitIndex = Math.max(leaderCommitIndex, heartbeat.commitIndex());
         }
         commit(heartbeat.commitIndex());
+        member.promise().renew();
         member.early(envelope.from(), new Message.HeartbeatAnswer(heartbeat.round(), verifiedIndex));
     }
 

@@ -17,6 +17,7 @@ final class Leader extends Role {
     private final Peers peers;
     private final HandOver handOver;
     private final ReadRounds reads = new ReadRounds();
+    private final LeaderLease lease;
     private final Replication replication;
     private final DiskReplacements replacements;
     private long firstIndexOfTerm;
@@ -27,6 +28,7 @@ final class Leader extends Role {
         super(member);
         this.electors = electors;
         this.peers = new Peers(member);
+        this.lease = new LeaderLease(member);
         this.handOver = new HandOver(member, peers);
         this.replication = new Replication(member);
         this.replacements = new DiskReplacements(member, peers);
@@ -103,6 +105,7 @@ final class Leader extends Role {
         var mayRead = isReadable() || !member.guards(Safeguard.READ_AFTER_OWN_ENTRY);
         if (mayRead) {
             if (reads.begin(member.commitIndex())) {
+                lease.roundBegan();
                 sendHeartbeats();
             }
             // Also for a round that began earlier: it may have waited for a member that is no longer a voter.
@@ -197,7 +200,15 @@ final class Leader extends Role {
 
     /** Begins to hand over leadership and returns the successor; empty if no voter can take over. */
     Optional<String> handOver() {
-        return handOver.begin();
+        var successor = handOver.begin();
+        if (successor.isPresent()) {
+            lease.renounce();
+        }
+        return successor;
+    }
+
+    long leaseEndMillis() {
+        return lease.endMillis();
     }
 
     /** Records a message of any kind and term. */
@@ -263,7 +274,11 @@ final class Leader extends Role {
     }
 
     private void confirmReads() {
-        for (var reader : reads.confirmed(member.membership(), voter -> peers.roundAnswered(voter, reads.round()))) {
+        var readers = reads.confirmed(member.membership(), voter -> peers.roundAnswered(voter, reads.round()));
+        if (!readers.isEmpty()) {
+            lease.roundConfirmed();
+        }
+        for (var reader : readers) {
             if (reader.member().equals(member.self().id())) {
                 member.outbox().readReady(reader.id(), reads.index());
             } else {

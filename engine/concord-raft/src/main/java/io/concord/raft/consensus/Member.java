@@ -19,6 +19,7 @@ final class Member {
     private final MembershipHistory memberships;
     private final ClusterClock clock;
     private final FormatLevels levels;
+    private final VotePromise promise;
     private @Nullable UUID cluster;
     private HardState hardState;
     private Role role;
@@ -43,6 +44,7 @@ final class Member {
         this.commitIndex = snapshot == null ? 0 : snapshot.index();
         commitTo(Math.min(storage.committedIndex(), storage.lastIndex()));
         this.syncedIndex = storage.lastIndex();
+        this.promise = new VotePromise(this);
         this.role = new Follower(this, null);
         role.begin();
     }
@@ -61,6 +63,10 @@ final class Member {
 
     FormatLevels levels() {
         return levels;
+    }
+
+    VotePromise promise() {
+        return promise;
     }
 
     RaftStorage storage() {

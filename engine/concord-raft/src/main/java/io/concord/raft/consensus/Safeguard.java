@@ -35,5 +35,13 @@ public enum Safeguard {
     /**
      * The cluster's time continues from the newest entry in the log, not from an older reference point ({@link ClusterClock}).
      */
-    TIME_FROM_NEWEST_ENTRY
+    TIME_FROM_NEWEST_ENTRY,
+    /** A member that has answered a heartbeat gives no vote while the leader's lease can last ({@link VotePromise}). */
+    PROMISE_NO_VOTE,
+    /** A restarted member keeps the promise that it may have made before. */
+    PROMISE_AFTER_RESTART,
+    /** A lease counts from the beginning of its round, because the answers can be late ({@link LeaderLease}). */
+    LEASE_FROM_START_OF_ROUND,
+    /** A leader gives up its lease before it asks a successor to take over. */
+    END_LEASE_AT_HAND_OVER
 }

@@ -50,7 +50,7 @@ public final class Replica {
     private final Snapshots snapshots;
     private final SnapshotTransfers transfers;
     private final Digests digests;
-    private long appliedIndex;
+    private volatile long appliedIndex;
     private long appliedTerm;
     private long appliedTimeMillis;
     private long firstLeaderCommitIndex = -1;
@@ -59,6 +59,10 @@ public final class Replica {
     private long askedMillis = Long.MIN_VALUE / 2;
     private long committedSyncMillis = Long.MIN_VALUE / 2;
     private volatile ReplicaStatus status;
+    private volatile Lease lease = new Lease(Long.MIN_VALUE, 0);
+
+    /** @param commitIndex no other member knows of a higher one */
+    private record Lease(long endMillis, long commitIndex) {}
 
     /**
      * Restores the newest snapshot. {@link #settle} applies the later entries that are known to be committed.
@@ -215,13 +219,11 @@ public final class Replica {
 
     /** Sends, syncs, applies and answers everything since the last call. */
     public void settle(long now) {
-        consensus.flush();
-        consensus.outbox().takeEarly().forEach(host::send);
+        sendEarly();
         storage.sync();
         consensus.synced();
         adoptCluster();
-        consensus.flush();
-        consensus.outbox().takeEarly().forEach(host::send);
+        sendEarly();
         consensus.outbox().takeLate().forEach(host::send);
         storage.formatLevel(formatLevel());
         rememberCommitted(now);
@@ -239,6 +241,25 @@ public final class Replica {
         }
         consensus.outbox().takeNotices().forEach(host::notice);
         status = statusNow();
+    }
+
+    /** Publishes the lease first, because a message can report a commit, or let another member lead. */
+    private void sendEarly() {
+        consensus.flush();
+        lease = new Lease(consensus.leaseEndMillis(), consensus.commitIndex());
+        consensus.outbox().takeEarly().forEach(host::send);
+    }
+
+    /**
+     * Returns the applied index if this leader may serve a read without a round, and otherwise -1; for any thread. Such a read is
+     * linearizable only while the members' clocks have about the same rate. {@link #readIndex} renews the lease.
+     *
+     * @param now a time after the beginning of the read
+     */
+    public long leasedIndex(long now) {
+        var held = lease;
+        long applied = appliedIndex;
+        return now < held.endMillis() && applied >= held.commitIndex() ? applied : -1;
     }
 
     /**

@@ -32,6 +32,7 @@ final class Clients {
     /** Sends one request and schedules the next. */
     void act() {
         var up = cluster.members().stream().filter(SimulatedMember::isUp).toList();
+        up.forEach(member -> member.readUnderLease(ledger.mustSee()));
         if (!up.isEmpty()) {
             var member = random.nextInt(3) == 0 ? up.get(random.nextInt(up.size())) : cluster.leaderOf(up);
             if (random.nextBoolean()) {

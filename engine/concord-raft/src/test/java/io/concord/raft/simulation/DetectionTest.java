@@ -78,6 +78,7 @@ class DetectionTest {
         assertThat(BUGS)
                 .extracting(Bug::name)
                 .containsAll(EnumSet.complementOf(EnumSet.of(Safeguard.COMMIT_OWN_TERM_ONLY)).stream()
+                        .filter(safeguard -> !LeaseSimulationTest.SAFEGUARDS.contains(safeguard))
                         .map(safeguard -> "without " + safeguard)
                         .toList());
     }

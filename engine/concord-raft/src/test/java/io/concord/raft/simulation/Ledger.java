@@ -30,6 +30,7 @@ final class Ledger {
     private final Stamps stamps = new Stamps();
     private long highestAnswered;
     private long answers;
+    private long leasedReads;
     private long snapshotsInstalled;
 
     /** Reports the state of a member after an index. */
@@ -103,8 +104,18 @@ final class Ledger {
         answered("read", index, mustSee);
     }
 
+    void readUnderLease(long index, long mustSee) {
+        answered("read under a lease", index, mustSee);
+        leasedReads++;
+    }
+
+    long leasedReads() {
+        return leasedReads;
+    }
+
+    /** Returns the number of answers that have needed a majority. */
     long answers() {
-        return answers;
+        return answers - leasedReads;
     }
 
     /** Reports that a member has replaced its state by a snapshot of its leader. */

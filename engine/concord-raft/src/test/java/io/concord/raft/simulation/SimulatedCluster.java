@@ -50,6 +50,7 @@ final class SimulatedCluster {
                 List.copyOf(founders),
                 plan.flaw(),
                 plan.remembering(),
+                plan.hosts(),
                 elected,
                 changedVoters);
         founders.forEach(id -> members.put(id, new SimulatedMember(world, id, id, newDisk())));

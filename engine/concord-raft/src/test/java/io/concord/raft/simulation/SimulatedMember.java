@@ -1,9 +1,9 @@
 package io.concord.raft.simulation;
 
-import io.concord.core.format.FormatLevel;
 import io.concord.core.format.FormatVersions;
 import io.concord.raft.consensus.Consensus;
 import io.concord.raft.consensus.Envelope;
+import io.concord.raft.consensus.Message;
 import io.concord.raft.consensus.RaftStorage;
 import io.concord.raft.consensus.Self;
 import io.concord.raft.consensus.Settings;
@@ -44,10 +44,10 @@ final class SimulatedMember {
             List<String> founders,
             UnaryOperator<RaftStorage> flaw,
             boolean remembering,
+            Simulation.Hosts hosts,
             Consumer<SimulatedMember> elected,
             Consumer<SimulatedMember> changedVoters) {}
 
-    private static final long TICK_MILLIS = 30;
     private static final long SNAPSHOT_LOG_BYTES = 3_000;
 
     private final World world;
@@ -113,6 +113,14 @@ final class SimulatedMember {
         return replica == null ? 0 : replica.status().appliedIndex();
     }
 
+    /** Serves a read if this member has a lease. Another thread does that, so it needs no turn, and ignores a pause. */
+    void readUnderLease(long mustSee) {
+        long index = replica == null ? -1 : replica.leasedIndex(clock());
+        if (index >= 0) {
+            world.ledger().readUnderLease(index, mustSee);
+        }
+    }
+
     /** Starts with the data on the disk. With an empty disk, it founds the cluster only if it is told to. */
     void start(boolean founding) {
         run++;
@@ -128,7 +136,7 @@ final class SimulatedMember {
                     id,
                     identity.incarnation(),
                     identity.clusterId(),
-                    FormatLevel.FIRST,
+                    world.hosts().formatLevel(),
                     identity.founder() ? world.founders() : List.of());
             var consensus = new Consensus(
                     world.settings(),
@@ -140,6 +148,7 @@ final class SimulatedMember {
                             () -> world.timeline().now()),
                     random,
                     clock());
+            world.founders().forEach(other -> consensus.announced(other, self.formatLevel()));
             machine = new LedgerMachine(
                     name, world.ledger(), random.nextInt(4) == 0 ? 600_000 : 100, world.remembering());
             replica = new Replica(
@@ -222,12 +231,13 @@ final class SimulatedMember {
             return;
         }
         post(Replica::tick);
-        world.timeline().in(TICK_MILLIS, () -> tick(ofRun));
+        world.timeline().in(world.hosts().tickMillis(), () -> tick(ofRun));
     }
 
     /** Returns the member's own monotonic clock, which has another origin after each start. */
     private long clock() {
-        return world.timeline().now() + 7_919L * id.hashCode() * run % 1_000_000 - 500_000;
+        double rate = id.hashCode() % 2 == 0 ? world.hosts().slowClockRate() : 1;
+        return (long) (rate * world.timeline().now()) + 7_919L * id.hashCode() * run % 1_000_000 - 500_000;
     }
 
     private void wakeSoon() {
@@ -286,6 +296,10 @@ final class SimulatedMember {
 
         @Override
         public void send(Envelope envelope) {
+            // The replica's thread can pause here, while the receiver already serves reads of the reported commit.
+            if (envelope.message() instanceof Message.Append append) {
+                readUnderLease(append.commitIndex());
+            }
             var to = envelope.toIncarnation() == null
                     ? addresses.getOrDefault(envelope.to(), envelope.to())
                     : addressesOfDisks.get(envelope.toIncarnation());

@@ -1,5 +1,6 @@
 package io.concord.raft.simulation;
 
+import io.concord.core.format.FormatLevel;
 import io.concord.raft.consensus.RaftStorage;
 import io.concord.raft.consensus.Settings;
 import io.concord.raft.storage.FakeDisk;
@@ -24,35 +25,50 @@ final class Simulation {
             UnaryOperator<RaftStorage> flaw,
             Consumer<FakeDisk> diskFlaw,
             boolean remembering,
-            long troubleMillis) {
+            long troubleMillis,
+            Hosts hosts) {
         /** Small messages, so that entries that belong together arrive separately. */
         static final Settings SETTINGS =
                 new Settings(300, 30, 400, 3_000, false, Settings.of(300).safeguards());
 
         static Plan sound() {
-            return new Plan(SETTINGS, storage -> storage, disk -> {}, true, 6_000);
+            return new Plan(SETTINGS, storage -> storage, disk -> {}, true, 6_000, Hosts.WITHOUT_LEASES);
         }
 
         /** Returns a plan with {@link NewDisks}, in which only the leader changes the voters. */
         Plan replacingAutomatically() {
-            return new Plan(settings.withAutoReplace(true), flaw, diskFlaw, remembering, 2 * troubleMillis);
+            return new Plan(settings.withAutoReplace(true), flaw, diskFlaw, remembering, 2 * troubleMillis, hosts);
         }
 
         Plan with(Settings changed) {
-            return new Plan(changed, flaw, diskFlaw, remembering, troubleMillis);
+            return new Plan(changed, flaw, diskFlaw, remembering, troubleMillis, hosts);
         }
 
         Plan with(UnaryOperator<RaftStorage> storageFlaw) {
-            return new Plan(settings, storageFlaw, diskFlaw, remembering, troubleMillis);
+            return new Plan(settings, storageFlaw, diskFlaw, remembering, troubleMillis, hosts);
         }
 
         Plan withDisk(Consumer<FakeDisk> flawed) {
-            return new Plan(settings, flaw, flawed, remembering, troubleMillis);
+            return new Plan(settings, flaw, flawed, remembering, troubleMillis, hosts);
+        }
+
+        Plan on(Hosts others) {
+            return new Plan(settings, flaw, diskFlaw, remembering, troubleMillis, others);
         }
 
         Plan forgettingRequests() {
-            return new Plan(settings, flaw, diskFlaw, false, troubleMillis);
+            return new Plan(settings, flaw, diskFlaw, false, troubleMillis, hosts);
         }
+    }
+
+    /**
+     * The release and the clocks of the members.
+     *
+     * @param slowClockRate the rate of every second member's clock; the other clocks are exact
+     */
+    record Hosts(int formatLevel, long tickMillis, double slowClockRate) {
+        static final Hosts WITHOUT_LEASES = new Hosts(FormatLevel.FIRST, 30, 1);
+        static final Hosts WITH_LEASES = new Hosts(FormatLevel.EIGHTH, 30, 0.95);
     }
 
     /** The result of a schedule. */

@@ -51,6 +51,18 @@ class SimulationTest {
     }
 
     @Test
+    void no_schedule_with_leases_breaks_a_promise() {
+        var plan = Simulation.Plan.sound().on(Simulation.Hosts.WITH_LEASES);
+
+        var results = LongStream.range(FIRST_SEED, FIRST_SEED + Math.max(1, SCHEDULES / 4))
+                .parallel()
+                .mapToObj(seed -> run(seed, seed % 3 == 0 ? plan.replacingAutomatically() : plan))
+                .toList();
+
+        assertThat(results).allMatch(result -> result.answers() > 0);
+    }
+
+    @Test
     void schedules_that_find_planted_bugs_break_no_promise_without_them() {
         var results = LongStream.concat(
                         KEPT.stream().mapToLong(Long::longValue),

@@ -1,0 +1,36 @@
+package io.concord.raft.consensus;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.concord.core.format.FormatLevel;
+import org.junit.jupiter.api.Test;
+
+class LeaderLeaseTest {
+    private static long leaseAfterRead(Lab lab, String leader) {
+        lab.member(leader).read(1);
+        lab.settle(leader);
+        lab.deliver();
+        return lab.member(leader).leaseEndMillis();
+    }
+
+    @Test
+    void a_cluster_with_a_member_of_an_earlier_release_has_no_lease() {
+        var lab = new Lab(id -> id.equals("n3") ? FormatLevel.SEVENTH : FormatLevel.EIGHTH, "n1", "n2", "n3");
+
+        assertThat(leaseAfterRead(lab, lab.elect())).isEqualTo(LeaderLease.NONE);
+    }
+
+    @Test
+    void a_change_of_the_members_ends_the_lease_until_the_next_round() {
+        var lab = new Lab(id -> FormatLevel.EIGHTH, "n1", "n2", "n3");
+        var leader = lab.elect();
+        assertThat(leaseAfterRead(lab, leader)).isGreaterThan(lab.now());
+
+        lab.remove(leader, lab.others(leader).get(0));
+        lab.settle(leader);
+        lab.deliver();
+
+        assertThat(lab.member(leader).leaseEndMillis()).isEqualTo(LeaderLease.NONE);
+        assertThat(leaseAfterRead(lab, leader)).isGreaterThan(lab.now());
+    }
+}
