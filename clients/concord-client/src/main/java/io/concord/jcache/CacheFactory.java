@@ -22,6 +22,7 @@ import io.concord.jcache.operation.OperationState;
 import io.concord.jcache.operation.ReadThrough;
 import io.concord.jcache.operation.WriteThrough;
 import io.concord.settings.CacheSetting;
+import io.concord.settings.NearSettings;
 import io.concord.settings.SettingSource;
 import io.concord.transport.SharedWatch;
 import java.util.ArrayList;
@@ -87,7 +88,8 @@ record CacheFactory(
                         new NearReads<>(
                                 entries,
                                 setup.get(CacheSetting.SHARE_VALUES),
-                                setup.get(CacheSetting.PRESET).equals(CacheSetting.SHARED)),
+                                setup.get(CacheSetting.PRESET).equals(CacheSetting.SHARED)
+                                        || setup.get(CacheSetting.NEAR_CACHE) == NearSettings.Mode.COHERENT),
                         ahead,
                         listeners,
                         beans,

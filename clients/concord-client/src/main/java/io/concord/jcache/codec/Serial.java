@@ -38,6 +38,11 @@ record Serial(AllowList allowed, ClassLoader loader, SerialSettings settings, Sh
 
     /** Returns the serialized value, which can be read again within the same limits. */
     Form write(Object value) {
+        return write(value, false);
+    }
+
+    /** @param isBeanTree whether the value is a {@link BeanTree}, which is read back only if it may exceed a limit */
+    Form write(Object value, boolean isBeanTree) {
         var bytes = buffer();
         try (var out = new ValueOutput(bytes, this)) {
             out.writeWhole(value);
@@ -45,7 +50,10 @@ record Serial(AllowList allowed, ClassLoader loader, SerialSettings settings, Sh
             if (out.isExtended()) {
                 ExtendedStream.mark(stream);
             }
-            return readable(stream, out, out.hasReplacements(), out.hasFields() || out.isExtended());
+            boolean isOwnFormat = out.hasFields() || out.isExtended();
+            return isBeanTree && isWithinLimits(stream, BeanTree.STREAM_DEPTH_MAX)
+                    ? new Form(stream, isOwnFormat, null)
+                    : readable(stream, out, out.hasReplacements(), isOwnFormat);
         } catch (HibernateValues.NotLoadedException e) {
             throw unwritable("value", value, message(e), e);
         } catch (IOException | RuntimeException | LinkageError | StackOverflowError e) {
@@ -144,7 +152,7 @@ record Serial(AllowList allowed, ClassLoader loader, SerialSettings settings, Sh
 
     /** Verifies that the value can be read again. Most values are far below all limits, so that only the others are read here. */
     private Form readable(byte[] bytes, CheckedOutput written, boolean always, boolean isOwnFormat) {
-        if (!always && isWithinLimits(bytes, written)) {
+        if (!always && isWithinLimits(bytes, written.depthReached())) {
             return new Form(bytes, isOwnFormat, null);
         }
         var filter = new SerialFilter(allowed, settings, bytes.length);
@@ -160,8 +168,8 @@ record Serial(AllowList allowed, ClassLoader loader, SerialSettings settings, Sh
      * Returns true only if the bytes are certainly within all limits. Each reference takes at least one byte, and each element of
      * a hash table accounts for at most {@link SerialFilter#PLACES_EACH} places.
      */
-    private boolean isWithinLimits(byte[] bytes, CheckedOutput written) {
-        return written.depthReached() <= settings.depthMax()
+    private boolean isWithinLimits(byte[] bytes, int depth) {
+        return depth <= settings.depthMax()
                 && bytes.length <= settings.referencesMax()
                 && bytes.length <= settings.arrayLengthMax() / SerialFilter.PLACES_EACH
                 && !settings.hasOtherLimits();

@@ -16,6 +16,7 @@ final class Shapes {
     private final Map<Class<?>, Optional<InheritedState>> inherited = new ConcurrentHashMap<>();
     private final Map<Class<?>, List<Field>> references = new ConcurrentHashMap<>();
 
+    private final Map<Class<?>, Optional<PlainBean>> plain = new ConcurrentHashMap<>();
     private final boolean isLocal;
 
     Shapes() {
@@ -34,6 +35,10 @@ final class Shapes {
 
     ValueShape ofValue(Class<?> type) {
         return values.computeIfAbsent(type, ValueShape::of);
+    }
+
+    Optional<PlainBean> ofPlain(Class<?> type) {
+        return plain.computeIfAbsent(type, PlainBean::of);
     }
 
     Optional<InheritedState> inheritedBy(Class<?> type) {

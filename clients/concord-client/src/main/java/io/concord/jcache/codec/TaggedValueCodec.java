@@ -63,8 +63,9 @@ record TaggedValueCodec<V>(Class<V> type, Serial serial, long compressFromBytes,
         if (value instanceof Enum<?> constant) {
             return tagged(KeyTags.ENUM, Enums.text(constant, serial).getBytes(StandardCharsets.UTF_8));
         }
-        var form = serial.write(value);
-        if (resultType != null && !roundTrip.isPlain(value)) {
+        boolean isBeanTree = BeanTree.isOne(value, serial.shapes());
+        var form = serial.write(value, isBeanTree);
+        if (resultType != null && !isBeanTree && !roundTrip.isPlain(value)) {
             roundTrip.requireEqual(value, () -> serial.copyOf(form), resultType);
         }
         return tagged(form.tag(), form.bytes());

@@ -1,40 +1,58 @@
 package io.concord.jcache.codec;
 
 import io.concord.core.model.Entry;
-import java.io.Externalizable;
-import java.io.Serializable;
-import java.lang.reflect.Constructor;
-import java.lang.reflect.Field;
-import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Date;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.TreeMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Copies decoded values without decoding them again. It accepts only values whose deserialization just sets fields: trees of
- * serializable beans, {@code ArrayList}s, {@code Date}s and immutable objects. Thread-safe.
+ * Copies decoded values without decoding them again. It accepts trees of {@link PlainBean}s, common collections, {@code Date}s and
+ * immutable objects. The keys of maps and the elements of sets must be immutable. Thread-safe.
  */
 public final class Templates {
-    private static final Set<String> HOOKS =
-            Set.of("readObject", "readObjectNoData", "readResolve", "writeObject", "writeReplace");
-
-    private final Map<Class<?>, Optional<Bean>> beans = new ConcurrentHashMap<>();
+    private final Shapes shapes = new Shapes();
+    private final ValueParts compared = new ValueParts();
 
     /** The state of a mutable object. It shares only immutable parts with that object and with its copies. */
-    public abstract static class Template {
-        private Template() {}
+    public static final class Template {
+        /** Each part is immutable, or a template. */
+        private final @Nullable Object[] parts;
 
-        public abstract Object newCopy();
+        /** Must neither change nor keep its array. */
+        private final Function<@Nullable Object[], Object> maker;
+
+        private boolean hasMutableParts;
+
+        private Template(@Nullable Object[] parts, Function<@Nullable Object[], Object> maker) {
+            this.parts = parts;
+            this.maker = maker;
+        }
+
+        public Object newCopy() {
+            if (!hasMutableParts) {
+                return maker.apply(parts);
+            }
+            var copies = parts.clone();
+            for (int i = 0; i < copies.length; i++) {
+                if (copies[i] instanceof Template template) {
+                    copies[i] = template.newCopy();
+                }
+            }
+            return maker.apply(copies);
+        }
     }
-
-    private record Bean(Constructor<?> blank, List<Field> fields) {}
 
     /**
      * Returns null if only decoding can copy the value.
@@ -50,124 +68,101 @@ public final class Templates {
 
     @Nullable Template of(Object decoded) {
         try {
-            return template(decoded, Collections.newSetFromMap(new IdentityHashMap<>()));
-        } catch (IllegalAccessException | LinkageError | StackOverflowError e) {
+            var seen = Collections.newSetFromMap(new IdentityHashMap<>());
+            var template = template(decoded, seen);
+            // The constructor of a record may change its components again.
+            boolean needsTrial = seen.stream().anyMatch(Record.class::isInstance);
+            return template != null
+                            && needsTrial
+                            && new Comparison(compared, SharedPreset.off())
+                                    .difference(decoded, template.newCopy())
+                                    .isPresent()
+                    ? null
+                    : template;
+        } catch (ReflectiveOperationException | RuntimeException | LinkageError | StackOverflowError e) {
             return null;
         }
     }
 
-    private @Nullable Template template(Object object, Set<Object> seen) throws IllegalAccessException {
-        if (!seen.add(object)) {
+    private @Nullable Template template(Object object, Set<Object> seen) {
+        var template = seen.add(object) ? shallow(object) : null;
+        if (template == null) {
             return null;
         }
-        if (object.getClass() == Date.class) {
-            return new OfDate((Date) object);
-        }
-        if (object.getClass() == ArrayList.class) {
-            var elements = ((List<?>) object).toArray();
-            return replaceMutable(elements, seen) ? new OfList(elements) : null;
-        }
-        var bean = beans.computeIfAbsent(object.getClass(), Templates::bean).orElse(null);
-        if (bean == null) {
-            return null;
-        }
-        var values = new Object[bean.fields().size()];
-        for (int i = 0; i < values.length; i++) {
-            values[i] = bean.fields().get(i).get(object);
-        }
-        return replaceMutable(values, seen) ? new OfBean(bean, values) : null;
-    }
-
-    /** Replaces each mutable part by its template. Returns false if a part has none. */
-    private boolean replaceMutable(@Nullable Object[] parts, Set<Object> seen) throws IllegalAccessException {
+        var parts = template.parts;
         for (int i = 0; i < parts.length; i++) {
             var part = parts[i];
-            // The test for values trusts unmodifiable views, but a bean can have the list behind its view.
-            if (part != null && !Immutables.isKey(part)) {
+            if (part != null && !isImmutable(part)) {
+                template.hasMutableParts = true;
                 parts[i] = template(part, seen);
                 if (parts[i] == null) {
-                    return false;
+                    return null;
                 }
             }
         }
-        return true;
+        return template;
     }
 
-    private static Optional<Bean> bean(Class<?> type) {
-        if (type == Object.class || type.isArray() || Externalizable.class.isAssignableFrom(type)) {
-            return Optional.empty();
-        }
-        for (var each = type; each != Object.class; each = each.getSuperclass()) {
-            if (DeclaredTypes.isOfJdk(each) || !Serializable.class.isAssignableFrom(each)) {
-                return Optional.empty();
-            }
-        }
-        try {
-            var fields = ObjectShape.instanceFields(type);
-            return Collections.disjoint(ComparedClass.of(type).methods(), HOOKS)
-                            && fields.stream().allMatch(Field::trySetAccessible)
-                    ? Optional.of(new Bean(ObjectShape.blank(type), fields))
-                    : Optional.empty();
-        } catch (ReflectiveOperationException | RuntimeException e) {
-            return Optional.empty();
-        }
+    /** The test for values trusts unmodifiable views, but a bean can have the list behind its view. */
+    private static boolean isImmutable(@Nullable Object part) {
+        return part == null || Immutables.isKey(part);
     }
 
-    /** Returns a new copy for a template, and any other object as it is. */
-    private static @Nullable Object copyOf(@Nullable Object part) {
-        return part instanceof Template template ? template.newCopy() : part;
+    /** Returns a template that still has the object's own parts. */
+    private @Nullable Template shallow(Object object) {
+        if (object.getClass() == Date.class) {
+            var time = ((Date) object).toInstant();
+            return new Template(new Object[0], none -> Date.from(time));
+        }
+        if (DeclaredTypes.isOfJdk(object.getClass())) {
+            return object instanceof Map<?, ?> map ? ofMap(map) : ofCollection(object);
+        }
+        return shapes.ofPlain(object.getClass())
+                .map(bean -> new Template(bean.valuesOf(object), bean::with))
+                .orElse(null);
     }
 
-    private static final class OfDate extends Template {
-        private final Instant time;
-
-        OfDate(Date date) {
-            this.time = date.toInstant();
+    private static @Nullable Template ofCollection(Object object) {
+        var type = object.getClass();
+        if (type == ArrayList.class) {
+            return new Template(((List<?>) object).toArray(), all -> new ArrayList<>(Arrays.asList(all)));
         }
-
-        @Override
-        public Object newCopy() {
-            return Date.from(time);
+        if (type.getName().startsWith("java.util.ImmutableCollections$List")) {
+            return new Template(
+                    ((List<?>) object).toArray(), all -> Arrays.stream(all).toList());
         }
+        if ((type == HashSet.class || type == LinkedHashSet.class)
+                && ((Set<?>) object).stream().allMatch(Templates::isImmutable)) {
+            var own = (HashSet<?>) ((HashSet<?>) object).clone();
+            return new Template(new Object[0], none -> own.clone());
+        }
+        return null;
     }
 
-    private static final class OfList extends Template {
-        private final @Nullable Object[] elements;
-
-        OfList(@Nullable Object[] elements) {
-            this.elements = elements;
+    private static @Nullable Template ofMap(Map<?, ?> map) {
+        var type = map.getClass();
+        boolean isCommon = type == HashMap.class
+                || type == LinkedHashMap.class
+                || (type == TreeMap.class && ((TreeMap<?, ?>) map).comparator() == null);
+        if (!isCommon || !map.keySet().stream().allMatch(Templates::isImmutable)) {
+            return null;
         }
-
-        @Override
-        public Object newCopy() {
-            var copy = new ArrayList<@Nullable Object>(elements.length);
-            for (var element : elements) {
-                copy.add(copyOf(element));
+        var keys = map.keySet().toArray();
+        var empty = cloned(map);
+        empty.clear();
+        return new Template(map.values().toArray(), values -> {
+            var copy = cloned(empty);
+            for (int i = 0; i < keys.length; i++) {
+                copy.put(keys[i], values[i]);
             }
             return copy;
-        }
+        });
     }
 
-    private static final class OfBean extends Template {
-        private final Bean bean;
-        private final @Nullable Object[] values;
-
-        OfBean(Bean bean, @Nullable Object[] values) {
-            this.bean = bean;
-            this.values = values;
-        }
-
-        @Override
-        public Object newCopy() {
-            try {
-                var copy = bean.blank().newInstance();
-                for (int i = 0; i < values.length; i++) {
-                    bean.fields().get(i).set(copy, copyOf(values[i]));
-                }
-                return copy;
-            } catch (ReflectiveOperationException e) {
-                throw new IllegalStateException("the accessible fields of a bean cannot be set", e);
-            }
-        }
+    /** Only a clone keeps whether a {@code LinkedHashMap} is in the order of access. */
+    @SuppressWarnings("unchecked") // These maps check no types.
+    private static Map<Object, @Nullable Object> cloned(Map<?, ?> map) {
+        return (Map<Object, @Nullable Object>)
+                (map instanceof TreeMap<?, ?> tree ? tree.clone() : ((HashMap<?, ?>) map).clone());
     }
 }
