@@ -10,7 +10,9 @@ import io.concord.jcache.api.NearCacheStatistics;
 import io.concord.jcache.api.RefusedException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -38,6 +40,11 @@ class SharedPresetTest {
     static class Caching {}
 
     static class Codes {
+        @Cacheable("codes")
+        public Witness witness(int key) {
+            return new Witness();
+        }
+
         @CachePut(cacheNames = "codes", key = "#p0")
         public Object save(Object key, Object code, Runnable meanwhile) {
             meanwhile.run();
@@ -224,6 +231,29 @@ class SharedPresetTest {
         assertThatThrownBy(() -> one.cache.put("alice", null)).isInstanceOf(IllegalArgumentException.class);
 
         assertThat(one.get("alice")).isNull();
+    }
+
+    /** Remembers the threads on which it is decoded. */
+    record Witness() {
+        static final Set<String> THREADS = ConcurrentHashMap.newKeySet();
+
+        Witness {
+            THREADS.add(Thread.currentThread().getName());
+        }
+    }
+
+    @Test
+    void no_code_of_the_application_runs_on_a_reader() {
+        var one = start(SHARED);
+
+        for (int key = 0; key < 50; key++) {
+            one.methods.witness(key);
+            one.methods.witness(key);
+            one.cache.putIfAbsent(key, new Witness());
+            requireNonNull(one.cache.retrieve(-key)).thenRun(Witness::new).join();
+        }
+
+        assertThat(Witness.THREADS).hasSizeGreaterThan(1).noneMatch(name -> name.contains("reader"));
     }
 
     @Test

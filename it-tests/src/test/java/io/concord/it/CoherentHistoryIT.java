@@ -9,7 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Three processes read through coherent near caches, while writers change the entries by HTTP. */
+/** Three processes read through coherent near caches, while writers change the entries by HTTP. A fourth one reads under the leader's lease. */
 @Tag("long")
 class CoherentHistoryIT {
     private static final int CLIENTS = 3;
@@ -25,6 +25,7 @@ class CoherentHistoryIT {
                 for (int number = 0; number < CLIENTS; number++) {
                     clients.start(number);
                 }
+                clients.start(CLIENTS, CoherentReader.MOSTLY_REMOTE);
                 awaitWrites(clients);
 
                 disturbClients(clients);

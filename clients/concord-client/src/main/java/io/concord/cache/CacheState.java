@@ -158,6 +158,7 @@ public final class CacheState implements OwnWrites {
     }
 
     private CompletionStage<?> whenApplied(Scope scope) {
+        store.flushFills();
         return availability.after(awaitedByReads.ended(scope)).thenCompose(ended -> failed.resend());
     }
 
@@ -201,11 +202,15 @@ public final class CacheState implements OwnWrites {
      * of the entry wait for it.
      */
     boolean detach(CompletionStage<?> fill, long stamp) {
-        if (stamp == 0 || !store.fillsInBackground() || !detached.tryAcquire()) {
+        if (!mayDetach(stamp) || !detached.tryAcquire()) {
             return false;
         }
         fill.whenComplete((filled, failure) -> detached.release());
         return true;
+    }
+
+    boolean mayDetach(long stamp) {
+        return stamp != 0 && store.fillsInBackground() && detached.availablePermits() > 0;
     }
 
     void notStored(Throwable failure) {
@@ -314,6 +319,7 @@ public final class CacheState implements OwnWrites {
 
     /** Completes when a write can go out at once, and cannot overtake an earlier one of this instance that it depends on. */
     CompletionStage<?> whenFree(Scope scope, boolean stores) {
+        store.flushFills();
         var earlier =
                 availability.after((stores ? writes : storing).ended(scope)).toCompletableFuture();
         // Notices act in the order of their start, so none waits for the confirmation of another.

@@ -116,7 +116,7 @@ public record TransactionalCall(
 
     /** Completes when the caller may continue, which can be before the value is stored. */
     public CompletionStage<FillResult> fill(EntrySlot slot, Object value, long stamp) {
-        var fill = awaitedFill(slot, value, stamp);
+        var fill = awaitedFill(cache.mayDetach(stamp) ? slot.inBackground() : slot, value, stamp);
         return cache.detach(fill, stamp) ? CompletableFuture.completedFuture(FillResult.NOTHING) : fill;
     }
 

@@ -60,7 +60,7 @@ final class Attempts {
         }
         long stamp = time.now(now());
         batch.operations().forEach(pending -> pending.begin(stamp));
-        endpoint.began();
+        endpoint.began(batch.isInBackground());
         return batch;
     }
 
@@ -72,7 +72,7 @@ final class Attempts {
      */
     long end(Batch batch, Answer answer, boolean tokenRenewed) {
         var operations = batch.operations();
-        batch.endpoint().ended();
+        batch.endpoint().ended(batch.isInBackground());
         askedForTime |= !(answer instanceof Answer.NotServed);
         var verdicts = verdicts(batch, answer, tokenRenewed);
         for (int i = 0; i < operations.size(); i++) {

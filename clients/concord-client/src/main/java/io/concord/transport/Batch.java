@@ -24,6 +24,9 @@ final class Batch {
     private final List<OperationQueue.Lane> lanes = new ArrayList<>();
     private long bytes;
     private boolean mixesLevels;
+    private boolean hasFill;
+    private boolean hasRead;
+    private boolean isAwaited;
     private volatile Optional<String> token = Optional.empty();
     private volatile Generation generation = Generation.FIRST;
 
@@ -49,12 +52,25 @@ final class Batch {
             return false;
         }
         bytes += size;
+        hasFill |= pending.isFill();
+        hasRead |= !pending.isWrite();
+        isAwaited |= !pending.handling().inBackground();
         return operations.add(pending);
     }
 
-    /** Returns whether only one of the batch and the operation replaces by value. No format level proves that a member can do that. */
+    /** Returns whether the batch has only fills for which no caller waits. */
+    boolean isInBackground() {
+        return hasFill && !isAwaited;
+    }
+
+    /**
+     * Returns whether the operation needs another request. A read must not wait for the disks because of a fill. Replacements by value
+     * travel alone, because no format level proves that a member knows them.
+     */
     boolean separates(PendingOperation pending) {
-        return !operations.isEmpty() && operations.get(0).isReplace() != pending.isReplace();
+        return (hasFill && !pending.isWrite())
+                || (hasRead && pending.isFill())
+                || (!operations.isEmpty() && operations.get(0).isReplace() != pending.isReplace());
     }
 
     /** An empty batch has room for as many as will ever fit. */
@@ -117,7 +133,10 @@ final class Batch {
                         wantsStamp)),
                 attemptNanos(left),
                 AnswerLimit.bytesOf(operations),
-                generation);
+                generation,
+                hasRead
+                        && operations.stream()
+                                .allMatch(pending -> pending.handling().trustsClocks()));
     }
 
     /** Returns how long one attempt may take, of the time that is left. */

@@ -5,11 +5,12 @@ import java.util.concurrent.TimeUnit;
 /**
  * A short wait for callers that were answered together. Most of them submit their next operation at once, and the wait lets these
  * operations share a request. A thread is one caller, however many operations it submits, and a single caller is not waited for.
- * Among several callers, a thread's fills count as a further caller, because they can run in the background.
  * If callers do not return, the wait takes place less and less often. Guarded by the lock of the {@link Dispatcher}.
  */
 final class BatchLinger {
-    static final long NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(1);
+    static final long NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(1);
+
+    static final long NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(10);
 
     private static final int ANSWERS_PASSED_OVER_MAX = 64;
 
@@ -42,6 +43,11 @@ final class BatchLinger {
         awaited = callers;
         missing = callers;
         return true;
+    }
+
+    /** Returns the limit of a wait. A request that leaves half empty costs another round trip, so the wait may take as long. */
+    static long nanosAfter(long roundTripNanos) {
+        return Math.max(NANOS_MIN, Math.min(roundTripNanos, NANOS_MAX));
     }
 
     /** Returns whether a wait is in progress. */

@@ -5,13 +5,13 @@ import io.concord.transport.runtime.Failure;
 import io.concord.transport.runtime.Timeouts;
 import io.concord.transport.runtime.TransportEnvironment;
 import io.concord.transport.token.TokenSource;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -163,7 +163,7 @@ final class Dispatcher implements AutoCloseable {
             setAlarm();
         }
         if (linger.isOpen()) {
-            boolean isLast = linger.arrived();
+            boolean isLast = !pending.handling().inBackground() && linger.arrived();
             if (isLast) {
                 cancelGathering.run();
             }
@@ -203,6 +203,7 @@ final class Dispatcher implements AutoCloseable {
     }
 
     private void send(Batch batch) {
+        long sentNanos = now();
         batch.addressTo(exchange.cluster().current());
         tokens.current()
                 .thenCompose(token -> exchange.post(
@@ -214,10 +215,10 @@ final class Dispatcher implements AutoCloseable {
                                 now(),
                                 settings.timeout().toNanos())))
                 .exceptionally(Reasons::notSent)
-                .thenAccept(answer -> answered(batch, answer));
+                .thenAccept(answer -> answered(batch, answer, now() - sentNanos));
     }
 
-    private void answered(Batch batch, Answer answer) {
+    private void answered(Batch batch, Answer answer, long roundTripNanos) {
         var renewed = answer.refusesToken() && tokens.renew(batch.token());
         List<PendingOperation> done;
         boolean sendsNow;
@@ -225,7 +226,7 @@ final class Dispatcher implements AutoCloseable {
             long pauseNanos = attempts.end(batch, answer, renewed);
             var again = resendAfterRecalls(queue.settle(batch));
             if (again.isEmpty()) {
-                gather(batch.operations());
+                gather(batch.operations(), roundTripNanos);
             } else {
                 retry(again, pauseNanos);
             }
@@ -256,24 +257,16 @@ final class Dispatcher implements AutoCloseable {
     }
 
     /** Waits briefly for new operations of the callers that were just answered, unless enough operations are waiting already. */
-    private void gather(List<PendingOperation> answered) {
-        int callers = callers(answered, pending -> true);
-        // A caller that does not wait for its fill returns with two operations: the next fill, and the next read.
-        int expected = callers < 2
-                ? callers
-                : callers(answered, PendingOperation::isFill) + callers(answered, pending -> !pending.isFill());
-        if (queue.waiting() < Math.max(expected, SMALL_BATCH) && linger.begin(expected)) {
-            long round = linger.round();
-            cancelGathering = later(BatchLinger.NANOS_MAX, () -> linger.timeIsOver(round));
-        }
-    }
-
-    private static int callers(List<PendingOperation> operations, Predicate<PendingOperation> counts) {
-        return (int) operations.stream()
-                .filter(counts)
+    private void gather(List<PendingOperation> answered, long roundTripNanos) {
+        int callers = (int) answered.stream()
+                .filter(pending -> !pending.handling().inBackground())
                 .mapToLong(PendingOperation::caller)
                 .distinct()
                 .count();
+        if (queue.waiting() < Math.max(callers, SMALL_BATCH) && linger.begin(callers)) {
+            long round = linger.round();
+            cancelGathering = later(BatchLinger.nanosAfter(roundTripNanos), () -> linger.timeIsOver(round));
+        }
     }
 
     /** Makes lanes ready again after a pause, and as soon as the retry budget allows it. Returns whether they are ready now. */
@@ -378,8 +371,28 @@ final class Dispatcher implements AutoCloseable {
         return operations;
     }
 
-    /** Completes stages on a callback thread, or on this thread if none can be had, so that no caller waits for ever. */
-    private void complete(List<PendingOperation> done) {
+    /** Returns whether the operation's waiter will complete its stage. That saves the way through a callback thread. */
+    private boolean passesToWaiter(PendingOperation pending) {
+        var waiter = pending.handling().waiter();
+        if (waiter == null) {
+            return false;
+        }
+        try {
+            waiter.execute(() -> pending.complete(environment.exceptions()));
+            return true;
+        } catch (RejectedExecutionException | OutOfMemoryError e) {
+            return false;
+        }
+    }
+
+    /** Completes stages on their waiters or a callback thread, or on this thread if none can be had, so that no caller waits for ever. */
+    private void complete(List<PendingOperation> ended) {
+        var done = new ArrayList<PendingOperation>();
+        for (var pending : ended) {
+            if (!passesToWaiter(pending)) {
+                done.add(pending);
+            }
+        }
         if (done.isEmpty()) {
             return;
         }

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 final class Endpoint {
     private final URI uri;
     private int inFlight;
+    private int inBackground;
     private int failures;
     private long restsUntilNanos;
     private long failedNanos;
@@ -29,12 +30,19 @@ final class Endpoint {
         return inFlight;
     }
 
-    void began() {
-        inFlight++;
+    /** Returns how many of the requests in flight have no waiting caller. */
+    int inBackground() {
+        return inBackground;
     }
 
-    void ended() {
+    void began(boolean isInBackground) {
+        inFlight++;
+        inBackground += isInBackground ? 1 : 0;
+    }
+
+    void ended(boolean isInBackground) {
         inFlight--;
+        inBackground -= isInBackground ? 1 : 0;
     }
 
     boolean isFailing() {

@@ -47,7 +47,8 @@ final class Endpoints {
 
     /** Returns whether the endpoint can take another batch. */
     boolean hasRoom(Endpoint endpoint) {
-        return endpoint.inFlight() < inFlightMax;
+        // Fills in the background have as many places again, so that reads do not wait for their disks.
+        return endpoint.inFlight() - Math.min(endpoint.inBackground(), inFlightMax) < inFlightMax;
     }
 
     /** Returns the endpoint for the next request, whatever it has in flight. Empty if all endpoints are paused. */

@@ -17,10 +17,15 @@ interface Exchange extends Sender {
      * @param timeoutNanos how long the server may take
      * @param answerBytesMax the maximum size of the answer
      * @param generation the cluster that the batch is meant for
+     * @param trustsClocks see {@link Handling#trustsClocks}
      */
     // Justification: the record is never compared, and the array is never changed.
     @SuppressWarnings("ArrayRecordComponent")
-    record Post(byte[] body, long timeoutNanos, long answerBytesMax, Generation generation) {
+    record Post(byte[] body, long timeoutNanos, long answerBytesMax, Generation generation, boolean trustsClocks) {
+        Post(byte[] body, long timeoutNanos, long answerBytesMax, Generation generation) {
+            this(body, timeoutNanos, answerBytesMax, generation, false);
+        }
+
         /** Creates a batch for any cluster. */
         Post(byte[] body, long timeoutNanos, long answerBytesMax) {
             this(body, timeoutNanos, answerBytesMax, Generation.FIRST);

@@ -57,6 +57,7 @@ public final class HttpStoreConnection implements StoreConnection, Suspendable {
     private final Liveness liveness;
     private final Optional<StartCheck> startCheck;
     private final Dispatcher dispatcher;
+    private final FillBuffer fills;
     private final Timeouts timeouts;
     private final Map<URI, CompletableFuture<Answer>> freshQuestions = new ConcurrentHashMap<>();
     private final Requests requests;
@@ -116,6 +117,7 @@ public final class HttpStoreConnection implements StoreConnection, Suspendable {
         timeouts = new Timeouts(timeout, environment.nanoTime(), nanos -> attemptAfresh(endpoints.all(), nanos));
         dispatcher = new Dispatcher(
                 settings.transport(), endpoints, tokens, exchange, environment, hasCaches ? timeouts : null);
+        fills = new FillBuffer(environment, dispatcher::submit);
         requests = new Requests(
                 dispatcher.failover(),
                 tokens,
@@ -280,6 +282,7 @@ public final class HttpStoreConnection implements StoreConnection, Suspendable {
             return step.get();
         } finally {
             heldBack.remove();
+            fills.flush();
             dispatcher.submit(operations.toArray(PendingOperation[]::new));
         }
     }
@@ -295,6 +298,7 @@ public final class HttpStoreConnection implements StoreConnection, Suspendable {
         } finally {
             heldBack.set(before);
             atomic.remove();
+            fills.flush();
             dispatcher.submit(writes.close());
         }
         return writes.wereOneCommit();
@@ -349,7 +353,12 @@ public final class HttpStoreConnection implements StoreConnection, Suspendable {
 
     @Override
     public CompletionStage<Reply> read(BatchOperation.Read read, Duration left) {
-        return submit(PendingOperation.of(read).within(left));
+        return read(read, Handling.USUAL.within(left));
+    }
+
+    @Override
+    public CompletionStage<Reply> read(BatchOperation.Read read, Handling handling) {
+        return submit(PendingOperation.of(read).with(handling));
     }
 
     @Override
@@ -359,8 +368,18 @@ public final class HttpStoreConnection implements StoreConnection, Suspendable {
 
     @Override
     public CompletionStage<Reply> write(DataOperation.Change change, Duration left) {
+        return write(change, Handling.USUAL.within(left));
+    }
+
+    @Override
+    public CompletionStage<Reply> write(DataOperation.Change change, Handling handling) {
         return submit(
-                PendingOperation.of(stamps.inLog(change), requestIds.next()).within(left));
+                PendingOperation.of(stamps.inLog(change), requestIds.next()).with(handling));
+    }
+
+    @Override
+    public void flushFills() {
+        fills.flush();
     }
 
     /**
@@ -453,6 +472,7 @@ public final class HttpStoreConnection implements StoreConnection, Suspendable {
         watches.forEach(WatchStream::close);
         requests.close();
         dispatcher.close();
+        fills.close();
         tokens.close();
         standing.ifPresent(StandingExchange::close);
         http.close();
@@ -466,7 +486,7 @@ public final class HttpStoreConnection implements StoreConnection, Suspendable {
         leaderSearch.onOperation();
         var group = heldBack.get();
         if (group == null) {
-            dispatcher.submit(pending);
+            fills.submit(pending);
         } else {
             group.add(pending);
         }

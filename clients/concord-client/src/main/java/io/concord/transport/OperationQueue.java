@@ -35,6 +35,7 @@ final class OperationQueue {
     private long added;
     private long bytes;
     private int inFlight;
+    private int awaitedInFlight;
 
     /** Lets the operations of a namespace into their lanes: many on single entries at once, but one on all entries only alone. */
     private static final class Barrier {
@@ -115,9 +116,9 @@ final class OperationQueue {
         return open.size() - inFlight;
     }
 
-    /** Returns whether no operation is in a request. */
+    /** Returns whether no caller waits for a request. */
     boolean isIdle() {
-        return inFlight == 0;
+        return awaitedInFlight == 0;
     }
 
     boolean hasReady() {
@@ -142,6 +143,7 @@ final class OperationQueue {
         }
         resume(skipped);
         inFlight += batch.operations().size();
+        awaitedInFlight += batch.isInBackground() ? 0 : batch.operations().size();
     }
 
     /**
@@ -151,6 +153,7 @@ final class OperationQueue {
      */
     List<Lane> settle(Batch batch) {
         inFlight -= batch.operations().size();
+        awaitedInFlight -= batch.isInBackground() ? 0 : batch.operations().size();
         batch.operations().stream().filter(PendingOperation::isDone).forEach(this::remove);
         var again = new ArrayList<Lane>();
         for (var lane : batch.lanes()) {

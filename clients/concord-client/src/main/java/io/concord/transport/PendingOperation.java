@@ -25,6 +25,7 @@ final class PendingOperation {
     private final CompletableFuture<Reply> stage = new CompletableFuture<>();
     private BatchOperation operation;
     private Generation generation = Generation.FIRST;
+    private Handling handling = Handling.USUAL;
     private long number;
     private long caller;
     private long submittedNanos;
@@ -58,6 +59,16 @@ final class PendingOperation {
     PendingOperation within(Duration left) {
         leftNanos = left.toNanos();
         return this;
+    }
+
+    /** Must be called before the operation is submitted. */
+    PendingOperation with(Handling wishes) {
+        handling = wishes;
+        return within(wishes.left());
+    }
+
+    Handling handling() {
+        return handling;
     }
 
     /**

@@ -70,7 +70,7 @@ final class StandingConnection {
     // Changed under the lock of this.
     private long requests;
     private volatile Optional<String> token;
-    private volatile boolean takesSingleRequests;
+    private volatile String subprotocol = "";
     private volatile boolean leaving;
     private volatile boolean ended;
 
@@ -137,7 +137,7 @@ final class StandingConnection {
 
     /** Returns whether the server takes single requests, and not too many requests are under way. */
     boolean takesSingleRequests() {
-        return takesSingleRequests && underWay.size() < UNDER_WAY_MAX;
+        return !subprotocol.isEmpty() && underWay.size() < UNDER_WAY_MAX;
     }
 
     /**
@@ -172,8 +172,13 @@ final class StandingConnection {
                 token = current;
                 newToken = current.orElse("");
             }
-            var request =
-                    new ConnectionRequest(number, post.timeoutMillis(), 0, newToken, ByteBuffer.wrap(post.body()));
+            var request = new ConnectionRequest(
+                    number,
+                    post.timeoutMillis(),
+                    0,
+                    newToken,
+                    ByteBuffer.wrap(post.body()),
+                    post.trustsClocks() && subprotocol.equals(ConnectionRequest.LEASE_SUBPROTOCOL));
             var message = frames.message(Frames.BINARY, request.encode());
             underWay.put(
                     number,
@@ -271,7 +276,7 @@ final class StandingConnection {
         try {
             var opened = handshake.open(socket, endpoint, token, generation.clusterId());
             timeout.run();
-            takesSingleRequests = opened.takesSingleRequests();
+            subprotocol = opened.subprotocol();
             writer = new FrameWriter(opened.out(), environment.callbacks(), this::broke);
             owner.opened(this);
             tick();

@@ -37,6 +37,10 @@ public interface StoreConnection extends AutoCloseable {
         return read(read);
     }
 
+    default CompletionStage<Reply> read(BatchOperation.Read read, Handling handling) {
+        return read(read, handling.left());
+    }
+
     /** Carries out the change at most once, even if it has to be sent several times. */
     CompletionStage<Reply> write(DataOperation.Change change);
 
@@ -44,6 +48,13 @@ public interface StoreConnection extends AutoCloseable {
     default CompletionStage<Reply> write(DataOperation.Change change, Duration left) {
         return write(change);
     }
+
+    default CompletionStage<Reply> write(DataOperation.Change change, Handling handling) {
+        return write(change, handling.left());
+    }
+
+    /** Sends the fills that wait {@linkplain Handling#inBackground in the background}, because a caller now needs one. */
+    default void flushFills() {}
 
     /**
      * Reports the changes of a namespace from now on, until the subscription is closed. Returns at once; {@link

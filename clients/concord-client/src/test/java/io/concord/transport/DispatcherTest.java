@@ -32,6 +32,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -285,47 +286,81 @@ class DispatcherTest {
     }
 
     @Test
-    void the_fills_and_next_reads_of_callers_that_were_answered_together_share_a_request() throws InterruptedException {
-        answerMisses(2);
-
-        fillAndReadAsAnother("tea");
-        fillAndReadAsAnother("rice");
-
-        assertThat(sizeOfLastRequest()).isEqualTo(4);
-    }
-
-    @Test
-    void a_single_caller_with_a_fill_is_not_waited_for() throws InterruptedException {
-        answerMisses(1);
-
-        put("tea", "v");
-
-        assertThat(sizeOfLastRequest()).isEqualTo(1);
-    }
-
-    /** Lets one request answer a fill and a read of each caller. */
-    private void answerMisses(int callers) throws InterruptedException {
+    void a_read_neither_shares_a_request_with_fills_nor_waits_for_their_answer() {
         dispatcher = dispatcher(settings(10_000, 1), new FakeTokens("t1"));
         prime();
         exchange.hold();
-        put("first", "v");
-        for (int i = 0; i < callers; i++) {
-            fillAndReadAsAnother("k" + i);
-        }
-        settle();
-        exchange.release();
-        settle();
-        assertThat(sizeOfLastRequest()).isEqualTo(2 * callers);
+
+        dispatcher.submit(fill("tea"), read("rice", Handling.USUAL), fill("milk"));
+
+        assertThat(exchange.held()).isEqualTo(2);
+        assertThat(exchange.posts()).endsWith("2 operations", "1 operations");
     }
 
-    private void fillAndReadAsAnother(String key) throws InterruptedException {
+    @Test
+    void a_request_trusts_clocks_only_if_all_its_reads_do() {
+        prime();
+        var trusting = Handling.USUAL.trustingClocks();
+
+        dispatcher.submit(read("tea", trusting), read("rice", trusting));
+        dispatcher.submit(read("tea", trusting), read("lock", Handling.USUAL));
+
+        assertThat(exchange.posts()).endsWith("2 operations, trusting clocks", "2 operations");
+    }
+
+    @Test
+    void only_its_waiter_completes_an_operation() {
+        prime();
+        var steps = new ArrayList<Runnable>();
+
+        var answer = submit(read("tea", Handling.USUAL.completedBy(steps::add)));
+
+        assertThat(answer).isNotDone();
+        steps.forEach(Runnable::run);
+        assertThat(answer).isCompleted();
+    }
+
+    @Test
+    void fills_in_quick_succession_share_a_request() {
+        var fills = bufferAfterFill();
+
+        fills.submit(fill("rice"));
+        fills.submit(fill("milk"));
+        fills.submit(read("salt", Handling.USUAL));
+        pass(Duration.ofNanos(FillBuffer.DELAY_NANOS_MAX));
+
+        assertThat(exchange.posts()).endsWith("1 operations", "1 operations", "2 operations");
+    }
+
+    @Test
+    void a_waiting_fill_goes_before_a_read_of_its_key() {
+        var fills = bufferAfterFill();
+        var fill = fill("rice");
+        fills.submit(fill);
+        assertThat(fill.stage()).isNotDone();
+
+        fills.submit(read("rice", Handling.USUAL));
+
+        assertThat(fill.stage()).isDone();
+    }
+
+    private FillBuffer bufferAfterFill() {
+        prime();
+        var fills = new FillBuffer(
+                new TransportEnvironment(time::nanoTime, time, () -> 0.5, worker::add, Runnable::run, Exceptions::of),
+                dispatcher::submit);
+        fills.submit(fill("tea"));
+        return fills;
+    }
+
+    private PendingOperation fill(String key) {
         var put = new DataOperation.Put(at(key), value("v"), Precondition.absent(), Expiry.never(), true);
-        var caller = new Thread(() -> {
-            submit(PendingOperation.of(new DataOperation.Fill(put, 1), ids.next()));
-            get("after-" + key);
-        });
-        caller.start();
-        caller.join();
+        return PendingOperation.of(new DataOperation.Fill(put, 1), ids.next())
+                .with(new Handling(Handling.USUAL.left(), null, false, true));
+    }
+
+    private static PendingOperation read(String key, Handling handling) {
+        return PendingOperation.of(new BatchOperation.Get(at(key), false)).with(handling);
     }
 
     /** Lets one request answer several callers. */

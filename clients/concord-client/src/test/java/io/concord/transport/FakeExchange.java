@@ -21,6 +21,7 @@ final class FakeExchange implements Exchange {
     private final FakeStore store;
     private final Map<URI, Deque<Function<byte[], CompletableFuture<Answer>>>> plans = new HashMap<>();
     private final Map<URI, String> statuses = new HashMap<>();
+    private final List<Post> posts = new ArrayList<>();
     private final List<URI> asked = new ArrayList<>();
     private final List<Optional<String>> tokens = new ArrayList<>();
     private final List<Held> held = new ArrayList<>();
@@ -40,6 +41,7 @@ final class FakeExchange implements Exchange {
 
     @Override
     public CompletableFuture<Answer> post(URI endpoint, Optional<String> token, Post post) {
+        posts.add(post);
         var body = post.body();
         asked.add(endpoint);
         tokens.add(token);
@@ -127,6 +129,14 @@ final class FakeExchange implements Exchange {
 
     List<Optional<String>> tokens() {
         return tokens;
+    }
+
+    /** Describes each batch so far. */
+    List<String> posts() {
+        return posts.stream()
+                .map(post -> BatchCodec.decodeRequest(post.body()).operations().size() + " operations"
+                        + (post.trustsClocks() ? ", trusting clocks" : ""))
+                .toList();
     }
 
     private void plan(URI endpoint, Function<byte[], CompletableFuture<Answer>> plan) {

@@ -263,8 +263,7 @@ final class SocketServer implements AutoCloseable {
         var key = head.get("sec-websocket-key") + "258EAFA5-E914-47DA-95CA-C5AB0DC85B11";
         var accept = Base64.getEncoder()
                 .encodeToString(MessageDigest.getInstance("SHA-1").digest(key.getBytes(StandardCharsets.US_ASCII)));
-        var protocol =
-                takesSingleRequests ? "Sec-WebSocket-Protocol: " + head.get("sec-websocket-protocol") + "\r\n" : "";
+        var protocol = takesSingleRequests ? "Sec-WebSocket-Protocol: " + SingleRequest.SUBPROTOCOL + "\r\n" : "";
         out.writeBytes("HTTP/1.1 101 Switching Protocols\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n" + protocol
                 + "Sec-WebSocket-Accept: " + accept + "\r\n\r\n");
         out.flush();

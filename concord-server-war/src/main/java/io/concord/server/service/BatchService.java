@@ -18,6 +18,7 @@ import io.concord.core.protocol.batch.WriterClaims;
 import io.concord.core.state.KeyspaceView;
 import io.concord.server.service.cache.Claims;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -118,6 +119,22 @@ public final class BatchService {
     /** Like {@link #execute(Caller, BatchRequest, Deadline)}, for a caller whose dependent stages never block. */
     public CompletionStage<BatchResponse> executeOnAnyThread(Caller caller, BatchRequest request, Deadline deadline) {
         return relayed(caller, request, deadline).orElseGet(() -> execute(caller, request, deadline));
+    }
+
+    /** Like {@link #executeOnAnyThread}, for a caller that trusts clocks. Only a batch of gets uses the {@link ReplicatedLog#leasedView}. */
+    public CompletionStage<BatchResponse> executeUnderLease(Caller caller, BatchRequest request, Deadline deadline) {
+        if (request.operations().isEmpty() || !request.operations().stream().allMatch(BatchService::isGet)) {
+            return executeOnAnyThread(caller, request, deadline);
+        }
+        requireSize(request);
+        return sourceOf(caller, log.leasedView(deadline))
+                .thenApply(source -> replies(request, new HeldBack(), Collections.emptyIterator(), source, source))
+                .thenApply(replies -> new BatchResponse(store.stampMillis(), replies, stamp(request, replies)));
+    }
+
+    private static boolean isGet(BatchOperation operation) {
+        return (operation instanceof BatchOperation.Get get && !get.stale())
+                || operation instanceof BatchOperation.GetIfChanged;
     }
 
     private Optional<CompletionStage<BatchResponse>> relayed(Caller caller, BatchRequest request, Deadline deadline) {
@@ -265,9 +282,11 @@ public final class BatchService {
         if (!needsBarrier(operations)) {
             return CompletableFuture.completedFuture(local(caller));
         }
-        return log.linearizableView(deadline)
-                .thenApply(view -> source(caller, view, Undecided.NONE))
-                .exceptionally(BatchService::failing);
+        return sourceOf(caller, log.linearizableView(deadline));
+    }
+
+    private CompletionStage<Source> sourceOf(Caller caller, CompletionStage<KeyspaceView> current) {
+        return current.thenApply(view -> source(caller, view, Undecided.NONE)).exceptionally(BatchService::failing);
     }
 
     private static boolean needsBarrier(List<BatchOperation> operations) {

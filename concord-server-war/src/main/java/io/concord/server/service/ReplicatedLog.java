@@ -33,6 +33,11 @@ public interface ReplicatedLog {
      */
     CompletionStage<KeyspaceView> linearizableView(Deadline deadline);
 
+    /** Like {@link #linearizableView}, but trusts the rates of the members' clocks. A leader with a lease answers at once, on this thread. */
+    default CompletionStage<KeyspaceView> leasedView(Deadline deadline) {
+        return linearizableView(deadline);
+    }
+
     /**
      * Returns what this node has applied so far: only committed writes, but possibly outdated. Check {@link KeyspaceView#isLoaded}
      * before relying on its data. Do not keep the view while waiting: a snapshot may need its memory.

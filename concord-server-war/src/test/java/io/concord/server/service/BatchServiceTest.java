@@ -68,6 +68,22 @@ class BatchServiceTest {
     }
 
     @Test
+    void only_gets_that_trust_clocks_use_the_lease() {
+        var caller = caller(Role.WRITER);
+
+        assertThat(batches.executeUnderLease(caller, request(GET_K, ifChanged("k", 1)), deadline()))
+                .isCompleted();
+        assertThat(log.barriers).isZero();
+
+        var claim = new BatchOperation.Claim(name("k"), 1, 1);
+        assertThat(batches.executeUnderLease(caller, request(GET_K, claim), deadline()))
+                .isCompleted();
+        assertThat(batches.executeOnAnyThread(caller, request(GET_K), deadline()))
+                .isCompleted();
+        assertThat(log.barriers).isEqualTo(2);
+    }
+
+    @Test
     void reads_alone_append_nothing_and_stale_reads_need_no_barrier() {
         outcomes(new BatchOperation.Get(name("k"), true), new BatchOperation.Contains(name("k"), true));
         assertThat(log.barriers).isZero();
@@ -425,6 +441,11 @@ class BatchServiceTest {
         @Override
         public boolean knowsClusterTime() {
             return caughtUp;
+        }
+
+        @Override
+        public CompletionStage<KeyspaceView> leasedView(Deadline deadline) {
+            return super.linearizableView(deadline);
         }
 
         Command.Batch last() {

@@ -22,13 +22,21 @@ public final class CoherentReader {
     /** The argument that plants a bug: the client confirms recalls, and keeps its copies. */
     public static final String WITHOUT_RECALLS = "without-recalls";
 
+    /** The argument for {@code preset=shared} with room for one copy, so that most reads ask the leader. */
+    public static final String MOSTLY_REMOTE = "mostly-remote";
+
     private static final int BURST_READS_MAX = 32;
     private static final long BURST_NANOS_MAX = 500_000;
 
     private CoherentReader() {}
 
     public static void main(String[] arguments) throws ReflectiveOperationException {
-        System.setProperty("concord.client.near-cache", "coherent");
+        if (List.of(arguments).contains(MOSTLY_REMOTE)) {
+            System.setProperty("concord.client.preset", "shared");
+            System.setProperty("concord.client.near-cache-entries-max", "1");
+        } else {
+            System.setProperty("concord.client.near-cache", "coherent");
+        }
         try (var manager = Caching.getCachingProvider().getCacheManager();
                 var loops = new Loops()) {
             if (List.of(arguments).contains(WITHOUT_RECALLS)) {

@@ -2,6 +2,7 @@ package io.concord.cache.near;
 
 import io.concord.core.model.Key;
 import io.concord.core.operation.DataOutcome.Found;
+import io.concord.transport.Handling;
 import io.concord.transport.WatchObserver;
 import io.concord.transport.WatchedEvent;
 import java.util.concurrent.CompletableFuture;
@@ -32,7 +33,7 @@ public final class BoundedNearCache implements LocalCopies, WatchObserver {
     }
 
     @Override
-    public CompletionStage<Found> read(Key key) {
+    public CompletionStage<Found> read(Key key, Handling handling) {
         if (freshness.holds()) {
             var kept = entries.get(key);
             if (kept.isPresent()) {
@@ -150,7 +151,7 @@ public final class BoundedNearCache implements LocalCopies, WatchObserver {
     private CompletionStage<Found> readFromCluster(Key key) {
         var ticket = entries.begin(key);
         var sentNanos = freshness.asked();
-        return reader.read(key).whenComplete((found, failure) -> {
+        return reader.read(key, Handling.USUAL).whenComplete((found, failure) -> {
             if (failure != null || closed || !freshness.follows()) {
                 entries.drop(ticket);
             } else {

@@ -4,6 +4,7 @@ import io.concord.core.model.Key;
 import io.concord.core.model.Namespace;
 import io.concord.core.operation.DataOutcome.Found;
 import io.concord.core.protocol.batch.BatchOperation;
+import io.concord.transport.Handling;
 import io.concord.transport.StoreConnection;
 import java.util.Arrays;
 import java.util.List;
@@ -12,7 +13,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
-/** Answers from memory while it has a {@link Loan}, and otherwise as a {@link ValidatedNearCache}. Both are linearizable. */
+/** Answers from memory while it has a {@link Loan}, and otherwise as a {@link ValidatedNearCache}. Both are linearizable. A loan trusts clocks, so the other reads may use the leader's lease. */
 final class CoherentNearCache implements LocalCopies {
     private static final int SAMPLE_KEYS = 1_024;
 
@@ -77,14 +78,14 @@ final class CoherentNearCache implements LocalCopies {
     }
 
     @Override
-    public CompletionStage<Found> read(Key key) {
+    public CompletionStage<Found> read(Key key, Handling handling) {
         var copy = entries.copy(key);
         if (copy != null && isLent(copy)) {
             hitsOfGet.increment();
             hit(copy);
             return CompletableFuture.completedStage(copy.found);
         }
-        return validated.read(key).thenApply(found -> {
+        return validated.read(key, handling.trustingClocks()).thenApply(found -> {
             if (found.entry().filter(entry -> !entry.lifetime().hasLease()).isPresent()) {
                 consider(key);
             }

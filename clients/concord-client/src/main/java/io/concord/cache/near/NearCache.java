@@ -4,6 +4,7 @@ import io.concord.core.model.Key;
 import io.concord.core.model.Namespace;
 import io.concord.core.operation.DataOutcome.Found;
 import io.concord.jcache.api.NearCacheStatistics;
+import io.concord.transport.Handling;
 import io.concord.transport.StoreConnection;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
@@ -23,7 +24,11 @@ public interface NearCache extends AutoCloseable, NearCacheStatistics {
      *
      * @return fails as a read of the {@link StoreConnection} does
      */
-    CompletionStage<Found> read(Key key);
+    default CompletionStage<Found> read(Key key) {
+        return read(key, Handling.USUAL);
+    }
+
+    CompletionStage<Found> read(Key key, Handling handling);
 
     /** Returns whether a read may return an entry that has changed since. */
     boolean isBounded();

@@ -3,6 +3,7 @@ package io.concord.cache.near;
 import io.concord.core.model.Key;
 import io.concord.core.model.Namespace;
 import io.concord.core.operation.DataOutcome.Found;
+import io.concord.transport.Handling;
 import io.concord.transport.StoreConnection;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -25,9 +26,9 @@ final class ValidatedNearCache implements NearCache {
     }
 
     @Override
-    public CompletionStage<Found> read(Key key) {
+    public CompletionStage<Found> read(Key key, Handling handling) {
         var ticket = entries.begin(key);
-        return readFromCluster(key).whenComplete((found, failure) -> {
+        return readFromCluster(key, handling).whenComplete((found, failure) -> {
             if (failure != null || closed) {
                 entries.drop(ticket);
             } else if (found.entry().isEmpty()) {
@@ -67,14 +68,14 @@ final class ValidatedNearCache implements NearCache {
     }
 
     /** Reads again if a new cluster may have compared the revision: it can have the same one for another value. */
-    private CompletionStage<Found> readFromCluster(Key key) {
+    private CompletionStage<Found> readFromCluster(Key key, Handling handling) {
         int forgotten = forgottenClusters.get();
         var known = entries.get(key);
         return known.isEmpty()
-                ? reader.read(key)
-                : reader.readIfChanged(key, known.get().entry().orElseThrow().revision(), known.get())
+                ? reader.read(key, handling)
+                : reader.readIfChanged(key, known.get().entry().orElseThrow().revision(), known.get(), handling)
                         .thenCompose(found -> forgotten == forgottenClusters.get()
                                 ? CompletableFuture.completedStage(found)
-                                : reader.read(key));
+                                : reader.read(key, handling));
     }
 }

@@ -214,6 +214,11 @@ public final class ClusterBackend implements Backend {
     }
 
     @Override
+    public void flushFills() {
+        entries.store().connection().flushFills();
+    }
+
+    @Override
     public long nanoTime() {
         return System.nanoTime();
     }

@@ -26,6 +26,7 @@ import io.concord.jcache.api.UndecodableException;
 import io.concord.jcache.codec.KeyCodec;
 import io.concord.jcache.codec.LongKeys;
 import io.concord.jcache.codec.ValueCodec;
+import io.concord.transport.Handling;
 import io.concord.transport.StoreConnection;
 import java.lang.reflect.Type;
 import java.time.Duration;
@@ -88,7 +89,7 @@ public record EntryStore<K, V>(
 
     /** Returns the operations for one caller. {@code left} is the time that an operation has. */
     public Access<K, V> on(Caller where, Duration left) {
-        return new Access<>(this, where, left);
+        return new Access<>(this, where, left, false);
     }
 
     private EntryState<V> state(Optional<Entry> entry) {
@@ -147,10 +148,20 @@ public record EntryStore<K, V>(
      * The operations. Each stage completes on the caller's executor.
      *
      * @param left the time limit of an operation, if it is shorter than that of the connection
+     * @param inBackground whether no caller waits for the writes
      */
-    public record Access<K, V>(EntryStore<K, V> store, Caller where, Duration left) {
+    public record Access<K, V>(EntryStore<K, V> store, Caller where, Duration left, boolean inBackground) {
         public Access<K, V> within(Duration time) {
-            return new Access<>(store, where, time);
+            return new Access<>(store, where, time, inBackground);
+        }
+
+        public Access<K, V> unawaited() {
+            return new Access<>(store, where, left, true);
+        }
+
+        /** Only for a request whose next step needs the caller anyway. */
+        private Handling forCaller() {
+            return Handling.USUAL.completedBy(where.asWaiter());
         }
 
         /**
@@ -185,7 +196,9 @@ public record EntryStore<K, V>(
 
         /** Reads the entry, possibly from memory, for callers that change nothing. */
         public CompletionStage<EntryState<V>> read(Key key) {
-            return store.opening.whenOpen(() -> store.near.read(key), MISS).thenApplyAsync(this::found, where);
+            return store.opening
+                    .whenOpen(() -> store.near.read(key, forCaller()), MISS)
+                    .thenApplyAsync(this::found, where);
         }
 
         public CompletionStage<EntryState<V>> getAndTouch(Key key, Expiry expiry) {
@@ -344,7 +357,7 @@ public record EntryStore<K, V>(
         }
 
         private <R> CompletionStage<R> sendRead(BatchOperation.Read read, Function<Outcome, R> result) {
-            return answered(() -> store.connection.read(read, left), result);
+            return answered(() -> store.connection.read(read, forCaller().within(left)), result);
         }
 
         /** Keeps the near cache as it is, because a new time to live makes no new revision. */
@@ -382,7 +395,7 @@ public record EntryStore<K, V>(
             }
             var sent = change instanceof DataOperation.DeleteRange range
                     ? new BulkRemovals(store.connection, left).clear(range)
-                    : store.connection.write(change, left);
+                    : store.connection.write(change, new Handling(left, where.asWaiter(), false, inBackground));
             var reply = sent.whenComplete((answer, failure) -> forget.run());
             forget.run();
             return reply;

@@ -42,7 +42,19 @@ public record SharedSlot(
         Key name,
         Caller caller,
         @Nullable Type resultType,
-        boolean isResult) implements EntrySlot {
+        boolean isResult,
+        boolean isInBackground)
+        implements EntrySlot {
+    public SharedSlot(
+            ClusterBackend cluster, Object key, Key name, Caller caller, @Nullable Type resultType, boolean isResult) {
+        this(cluster, key, name, caller, resultType, isResult, false);
+    }
+
+    @Override
+    public EntrySlot inBackground() {
+        return new SharedSlot(cluster, key, name, caller, resultType, isResult, true);
+    }
+
     @Override
     public Scope scope() {
         return new Scope.One(name);
@@ -160,7 +172,8 @@ public record SharedSlot(
         var fill = new Step.Fill(content, expiry.get(), stamp);
         var access = lenient();
         return entries()
-                .onceNotified(access.fill(name, fill, replacing ? Precondition.none() : Precondition.absent())
+                .onceNotified((isInBackground ? access.unawaited() : access)
+                        .fill(name, fill, replacing ? Precondition.none() : Precondition.absent())
                         .thenCompose(written -> isUndecodable(written)
                                 ? entries()
                                         .fillAfter(written.before(), access, name, fill, NullValues.isOne(value))

@@ -107,6 +107,9 @@ public interface Backend extends Relay.Store {
     /** Returns whether the caller of a load may continue before its value is stored. */
     boolean fillsInBackground();
 
+    /** Sends the fills that wait in the background, because a caller now needs one. */
+    default void flushFills() {}
+
     /** Returns whether reads answer from memory during an outage, and loaded values are kept. */
     default boolean servesStale() {
         return false;
@@ -151,6 +154,11 @@ public interface Backend extends Relay.Store {
 
     /** One entry, as one call uses it. */
     interface EntrySlot {
+        /** Returns the slot for a fill that may wait for further fills. */
+        default EntrySlot inBackground() {
+            return this;
+        }
+
         /** Returns the key as the application knows it. */
         Object key();
 

@@ -40,6 +40,11 @@ public final class CallerThread implements Caller {
     }
 
     @Override
+    public Executor asWaiter() {
+        return this;
+    }
+
+    @Override
     public boolean isWaiting() {
         synchronized (steps) {
             return !interrupted;

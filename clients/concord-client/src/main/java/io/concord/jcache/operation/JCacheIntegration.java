@@ -18,7 +18,7 @@ public record JCacheIntegration(CacheWiring<Object, Object> wiring, Caller steps
     // Justification: each operation checks the types of its key and value.
     @SuppressWarnings("unchecked")
     public static JCacheIntegration of(CacheWiring<?, ?> wiring, Executor steps) {
-        return new JCacheIntegration((CacheWiring<Object, Object>) wiring, steps::execute);
+        return new JCacheIntegration((CacheWiring<Object, Object>) wiring, Caller.ofPool(steps));
     }
 
     private Call<Object, Object> call() {

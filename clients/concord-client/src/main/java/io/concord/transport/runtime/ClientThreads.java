@@ -39,9 +39,7 @@ public final class ClientThreads implements AutoCloseable {
     private final AtomicBoolean hasEarlyTask = new AtomicBoolean();
 
     public ClientThreads() {
-        // Justification of the three handlers: after close, a task runs on the thread that submits it, as do callbacks
-        // while all
-        // threads are busy; the timer drops its tasks.
+        // After close, a task runs on the thread that submits it, and the timer drops its tasks.
         workers = new ThreadPoolExecutor(
                 WORKERS,
                 WORKERS,
@@ -58,11 +56,20 @@ public final class ClientThreads implements AutoCloseable {
                 TimeUnit.SECONDS,
                 new SynchronousQueue<>(),
                 named("callback"),
-                (task, pool) -> task.run());
+                (task, pool) -> runSurplus(task));
         timer = new ScheduledThreadPoolExecutor(1, named("timer"), (task, pool) -> {});
         timer.setRemoveOnCancelPolicy(true);
         timer.setKeepAliveTime(IDLE_SECONDS, TimeUnit.SECONDS);
         timer.allowCoreThreadTimeOut(true);
+    }
+
+    /** A callback may run code of the application. If that blocked a reader, no answer could end the wait of the other callbacks. */
+    private void runSurplus(Runnable callback) {
+        if (Thread.currentThread().getName().startsWith(NAME_PREFIX + connection + "-reader-")) {
+            named("callback").newThread(callback).start();
+        } else {
+            callback.run();
+        }
     }
 
     /** Returns these threads with the real clock and real random numbers. */

@@ -3,7 +3,7 @@ package io.concord.transport.websocket;
 import io.concord.core.model.Escaped;
 import io.concord.core.protocol.Headers;
 import io.concord.core.protocol.Routes;
-import io.concord.core.protocol.batch.SingleRequest;
+import io.concord.core.protocol.batch.ConnectionRequest;
 import io.concord.core.protocol.client.EndpointAddress;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -42,8 +42,8 @@ public final class Handshake {
     private final Optional<SSLContext> tls;
     private final Duration timeout;
 
-    /** The streams of an open WebSocket. */
-    public record Opened(InputStream in, OutputStream out, boolean takesSingleRequests) {}
+    /** The streams of an open WebSocket, and its subprotocol, which may be empty. */
+    public record Opened(InputStream in, OutputStream out, String subprotocol) {}
 
     /** @param tls empty for the JDK's default context */
     public Handshake(ProxySelector proxies, Optional<SSLContext> tls, Duration timeout) {
@@ -74,7 +74,7 @@ public final class Handshake {
         var key = newKey();
         var answer = ask(upgrade(endpoint, token, key, clusterId), out, in, "101");
         check(answer, key);
-        return new Opened(in, out, !answer.header(PROTOCOL).isEmpty());
+        return new Opened(in, out, answer.header(PROTOCOL));
     }
 
     /**
@@ -87,7 +87,7 @@ public final class Handshake {
         require(answer, "Connection", value -> value.matches("(?i)(.*,\\s*)?upgrade(\\s*,.*)?"));
         require(answer, "Sec-WebSocket-Accept", accepted(key)::equals);
         require(answer, "Sec-WebSocket-Extensions", String::isEmpty);
-        require(answer, PROTOCOL, value -> value.isEmpty() || value.equals(SingleRequest.SUBPROTOCOL));
+        require(answer, PROTOCOL, value -> value.isEmpty() || ConnectionRequest.SUBPROTOCOLS.contains(value));
     }
 
     private static void require(HttpHead answer, String header, Predicate<String> rule) throws ProtocolException {
@@ -150,7 +150,7 @@ public final class Handshake {
                 "Sec-WebSocket-Version: 13",
                 "Sec-WebSocket-Key: " + key,
                 Headers.CLUSTER + ": " + clusterId,
-                PROTOCOL + ": " + SingleRequest.SUBPROTOCOL,
+                PROTOCOL + ": " + String.join(",", ConnectionRequest.SUBPROTOCOLS),
                 token.map(given -> "Authorization: Bearer " + given + "\r\n").orElse(""));
     }
 

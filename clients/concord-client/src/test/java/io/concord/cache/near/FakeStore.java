@@ -13,6 +13,7 @@ import io.concord.core.operation.Outcome;
 import io.concord.core.operation.Reply;
 import io.concord.core.protocol.batch.BatchOperation;
 import io.concord.core.protocol.batch.BatchOutcome;
+import io.concord.transport.Handling;
 import io.concord.transport.StoreConnection;
 import io.concord.transport.WatchObserver;
 import io.concord.transport.WatchedEvent;
@@ -37,6 +38,7 @@ final class FakeStore implements StoreConnection {
     final Deque<WatchedEvent> untold = new ArrayDeque<>();
     private final Map<Key, Entry> entries = new HashMap<>();
     private @Nullable WatchObserver observer;
+    int readsTrustingClocks;
     long revision = 1;
     long reported = 1;
 
@@ -70,6 +72,12 @@ final class FakeStore implements StoreConnection {
             requests.remove(this);
             reply.completeExceptionally(failure);
         }
+    }
+
+    @Override
+    public CompletionStage<Reply> read(BatchOperation.Read read, Handling handling) {
+        readsTrustingClocks += handling.trustsClocks() ? 1 : 0;
+        return read(read);
     }
 
     @Override

@@ -25,6 +25,17 @@ class NearCacheTest {
     private long nanos;
 
     @Test
+    void only_a_coherent_near_cache_trusts_clocks() {
+        fetch(NearCache.none(store, FakeStore.CACHE));
+        fetch(NearCache.validated(store, FakeStore.CACHE, LIMITS));
+        assertThat(store.readsTrustingClocks).isZero();
+
+        fetch(new Borrower(store, (delay, task) -> () -> {}).open(FakeStore.CACHE, LIMITS));
+
+        assertThat(store.readsTrustingClocks).isOne();
+    }
+
+    @Test
     void a_validated_entry_is_served_from_memory_if_its_revision_is_unchanged() {
         var cache = NearCache.validated(store, FakeStore.CACHE, LIMITS);
         var entry = store.put(ALICE, "1");

@@ -135,6 +135,11 @@ final class LogFaults {
         }
 
         @Override
+        public CompletionStage<KeyspaceView> leasedView(Deadline deadline) {
+            return available ? log.leasedView(deadline) : unavailable();
+        }
+
+        @Override
         public void requireServing() {
             if (!available) {
                 throw refusal();

@@ -42,8 +42,12 @@ record BatchBody(BatchService batches) {
     }
 
     /** Like {@link #answer}, for a standing connection. Its answers never block a thread. */
-    CompletionStage<byte[]> answerFrame(Caller caller, Account account, byte[] bytes, Deadline deadline) {
-        return batches.executeOnAnyThread(caller, charged(account, bytes), deadline)
+    CompletionStage<byte[]> answerFrame(
+            Caller caller, Account account, byte[] bytes, Deadline deadline, boolean trustsClocks) {
+        var batch = charged(account, bytes);
+        return (trustsClocks
+                        ? batches.executeUnderLease(caller, batch, deadline)
+                        : batches.executeOnAnyThread(caller, batch, deadline))
                 .thenApply(BatchCodec::encode);
     }
 

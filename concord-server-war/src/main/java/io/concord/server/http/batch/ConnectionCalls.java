@@ -130,7 +130,8 @@ public class ConnectionCalls {
         private CompletionStage<ConnectionAnswer> batch(Admission.Admitted admitted, Deadline deadline) {
             var bytes = bytes();
             return store.anythingAllowed(admitted.caller(), deadline)
-                    .thenCompose(allowed -> batches.answerFrame(admitted.caller(), admitted.account(), bytes, deadline))
+                    .thenCompose(allowed -> batches.answerFrame(
+                            admitted.caller(), admitted.account(), bytes, deadline, request.trustsClocks()))
                     .thenApply(body -> {
                         report.finished(HttpServletResponse.SC_OK, null);
                         return answer(HttpServletResponse.SC_OK, 0, body);

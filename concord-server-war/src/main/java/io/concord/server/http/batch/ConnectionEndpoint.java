@@ -1,7 +1,7 @@
 package io.concord.server.http.batch;
 
 import io.concord.core.protocol.Routes;
-import io.concord.core.protocol.batch.SingleRequest;
+import io.concord.core.protocol.batch.ConnectionRequest;
 import io.concord.server.config.NodeConfig;
 import io.concord.server.http.audit.RequestLine;
 import io.concord.server.http.requests.Query;
@@ -146,10 +146,13 @@ public class ConnectionEndpoint extends HttpServlet {
             return true;
         }
 
-        /** Tells a client that asks that it can send single requests. */
+        /** Tells a client that asks that it can send single requests, and reads under a lease. */
         @Override
         public String getNegotiatedSubprotocol(List<String> supported, List<String> requested) {
-            return requested.contains(SingleRequest.SUBPROTOCOL) ? SingleRequest.SUBPROTOCOL : "";
+            return ConnectionRequest.SUBPROTOCOLS.stream()
+                    .filter(requested::contains)
+                    .findFirst()
+                    .orElse("");
         }
 
         @Override

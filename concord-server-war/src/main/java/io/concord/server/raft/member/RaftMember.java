@@ -239,6 +239,11 @@ public final class RaftMember implements Settable, DynamicMembership, AutoClosea
         return peers;
     }
 
+    /** See {@link Replica#leasedIndex}. */
+    public boolean hasLease() {
+        return replica.leasedIndex(thread.replicaMillis()) >= 0;
+    }
+
     public ReplicaStatus status() {
         return replica.status();
     }

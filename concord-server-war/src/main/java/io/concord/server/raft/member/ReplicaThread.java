@@ -124,7 +124,7 @@ final class ReplicaThread implements AutoCloseable {
         return System.nanoTime() / 1_000_000;
     }
 
-    private long replicaMillis() {
+    long replicaMillis() {
         return nowMillis() + skippedMillis.get();
     }
 

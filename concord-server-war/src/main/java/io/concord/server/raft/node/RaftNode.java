@@ -378,7 +378,10 @@ public final class RaftNode implements AutoCloseable {
                 cluster,
                 threads.timers(),
                 threads.answers(),
-                new Barrier(() -> readRound(raft), threads.completions()),
+                new Barrier(
+                        () -> readRound(raft),
+                        threads.completions(),
+                        () -> config.raft().readBarrier() != ReadBarrier.LOG && member.hasLease()),
                 time,
                 pauses,
                 levels,

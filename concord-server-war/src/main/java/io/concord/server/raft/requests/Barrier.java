@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 
 /**
  * A read barrier that many reads share. Callers that arrive during a round share the next one, so that any number of reads costs
@@ -12,6 +13,7 @@ import java.util.concurrent.Executor;
  * write that was acknowledged in between.
  */
 public final class Barrier {
+    private final BooleanSupplier lease;
     private final Callable<CompletableFuture<?>> round;
     private final Executor executor;
     private List<CompletableFuture<Void>> waiting = new ArrayList<>();
@@ -22,6 +24,12 @@ public final class Barrier {
      * @param executor starts the next round
      */
     public Barrier(Callable<CompletableFuture<?>> round, Executor executor) {
+        this(round, executor, () -> false);
+    }
+
+    /** @param lease tests whether this node leads with a lease */
+    public Barrier(Callable<CompletableFuture<?>> round, Executor executor, BooleanSupplier lease) {
+        this.lease = lease;
         this.round = round;
         this.executor = executor;
     }
@@ -82,5 +90,10 @@ public final class Barrier {
         } catch (Exception | Error e) {
             return CompletableFuture.failedFuture(e);
         }
+    }
+
+    /** Returns whether a read that trusts clocks needs no round. */
+    boolean hasLease() {
+        return lease.getAsBoolean();
     }
 }

@@ -128,6 +128,12 @@ public final class RaftLog implements ReplicatedLog, AutoCloseable {
     }
 
     @Override
+    public CompletionStage<KeyspaceView> leasedView(Deadline deadline) {
+        var view = barrier.hasLease() && quorum.failure().isEmpty() ? keyspace.view() : null;
+        return view != null && view.isLoaded() ? CompletableFuture.completedFuture(view) : linearizableView(deadline);
+    }
+
+    @Override
     public KeyspaceView localView() {
         return keyspace.view();
     }

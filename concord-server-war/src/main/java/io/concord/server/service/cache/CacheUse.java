@@ -117,12 +117,16 @@ public final class CacheUse {
         return space.isEvictable() || view.get().evictable(space.namespace()).count() > 0;
     }
 
-    /** Records a write, which every member sees in the log. Returns whether the namespace can make room. */
+    /** Records a write, which every member sees in the log. Returns whether the leader should make room at once. The loads of a
+     * cache without a limit can wait for the periodic check. */
     public boolean written(EntryName at) {
         forgetMiss(at);
         var cache = view.get().namespace(at.namespace()).filter(this::isEvictable);
         cache.ifPresent(space -> popularity(at.namespace()).use(at.key().fingerprint(), space.entries()));
-        return cache.isPresent();
+        return cache.filter(space -> space.isEvictable()
+                        || space.settings().entriesMax() > 0
+                        || space.settings().bytesMax() > 0)
+                .isPresent();
     }
 
     /** Returns the reads since the last call, and frees the memory for namespaces that were deleted or cleared. */

@@ -4,13 +4,14 @@ import io.concord.core.format.ByteReader;
 import io.concord.core.format.ByteWriter;
 import io.concord.core.format.FormatException;
 import java.nio.ByteBuffer;
+import java.util.List;
 
 /**
  * A batch on a standing connection ({@link io.concord.core.protocol.Routes#CONNECTION}): one binary message of the WebSocket. Its
- * {@link ConnectionAnswer} has the same number. Numbers are big-endian; a string is a u16 length and UTF-8. Version 1:
+ * {@link ConnectionAnswer} has the same number. Numbers are big-endian; a string is a u16 length and UTF-8:
  *
  * <pre>
- * u8      format version: 1
+ * u8      format version: 1, plus 128 if the request trusts clocks
  * i64     number of the request
  * i64     timeout, ms; 0 for the server's default
  * i64     deadline, ms since the epoch; 0 for none
@@ -19,18 +20,31 @@ import java.nio.ByteBuffer;
  * </pre>
  *
  * @param number unique among the requests under way on the connection
+ * @param trustsClocks whether a leader may answer the batch's gets under its lease; only with {@link #LEASE_SUBPROTOCOL}
  */
-public record ConnectionRequest(long number, long timeoutMillis, long deadlineMillis, String token, ByteBuffer body) {
+public record ConnectionRequest(
+        long number, long timeoutMillis, long deadlineMillis, String token, ByteBuffer body, boolean trustsClocks) {
+    /** The subprotocol of a server that takes {@link #trustsClocks}, and all that {@link SingleRequest#SUBPROTOCOL} allows. */
+    public static final String LEASE_SUBPROTOCOL = "concord-leased-reads";
+
+    /** The best one comes first. */
+    public static final List<String> SUBPROTOCOLS = List.of(LEASE_SUBPROTOCOL, SingleRequest.SUBPROTOCOL);
+
     /** Maximum size of a frame of the WebSocket. A longer message consists of several frames (RFC 6455 §5.4). */
     public static final int FRAME_BYTES_MAX = 64 * 1024;
 
     private static final int VERSION = 1;
+    private static final int TRUSTS_CLOCKS = 128;
     private static final String FORMAT = "request of a connection";
     private static final int HEAD_BYTES = 32;
 
+    public ConnectionRequest(long number, long timeoutMillis, long deadlineMillis, String token, ByteBuffer body) {
+        this(number, timeoutMillis, deadlineMillis, token, body, false);
+    }
+
     public byte[] encode() {
         return new ByteWriter(HEAD_BYTES + token.length() + body.remaining())
-                .u8(VERSION)
+                .u8(trustsClocks ? VERSION + TRUSTS_CLOCKS : VERSION)
                 .i64(number)
                 .i64(timeoutMillis)
                 .i64(deadlineMillis)
@@ -46,8 +60,11 @@ public record ConnectionRequest(long number, long timeoutMillis, long deadlineMi
      */
     public static ConnectionRequest decode(byte[] message) {
         var in = new ByteReader(FORMAT, message);
-        in.expectVersion(VERSION);
-        return new ConnectionRequest(in.i64(), time(in), time(in), in.string(), in.rest());
+        int version = in.u8();
+        if (version != VERSION && version != VERSION + TRUSTS_CLOCKS) {
+            throw FormatException.unknownVersion(FORMAT, version, VERSION);
+        }
+        return new ConnectionRequest(in.i64(), time(in), time(in), in.string(), in.rest(), version != VERSION);
     }
 
     private static long time(ByteReader in) {

@@ -1,0 +1,91 @@
+package io.concord.transport;
+
+import io.concord.transport.runtime.TransportEnvironment;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/**
+ * Collects the fills for which no caller waits, so that many share one sync of the disks. A fill after a quiet time goes at once.
+ * An operation of another thread can overtake a fill, whose stamp then keeps it from undoing a change. Thread-safe.
+ */
+final class FillBuffer {
+    static final int FILLS_MAX = 32;
+    static final long DELAY_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(25);
+
+    private final TransportEnvironment environment;
+    private final Consumer<PendingOperation[]> dispatcher;
+
+    // Guarded by this.
+    private final List<PendingOperation> fills = new ArrayList<>();
+    private Runnable cancelTimer = () -> {};
+    private long sentNanos;
+    private boolean closed;
+
+    FillBuffer(TransportEnvironment environment, Consumer<PendingOperation[]> dispatcher) {
+        this.environment = environment;
+        this.dispatcher = dispatcher;
+        this.sentNanos = environment.nanoTime().getAsLong() - DELAY_NANOS_MAX;
+    }
+
+    /** Passes on any other operation at once. A write takes the waiting fills along, and so does a read that must see one. */
+    void submit(PendingOperation pending) {
+        send(pending.handling().inBackground() ? withFill(pending) : withOther(pending));
+    }
+
+    void flush() {
+        send(take());
+    }
+
+    void close() {
+        synchronized (this) {
+            closed = true;
+        }
+        flush();
+    }
+
+    private synchronized List<PendingOperation> withFill(PendingOperation fill) {
+        fills.add(fill);
+        long leftNanos = sentNanos + DELAY_NANOS_MAX - environment.nanoTime().getAsLong();
+        if (closed || fills.size() >= FILLS_MAX || leftNanos <= 0) {
+            return take();
+        }
+        if (fills.size() == 1) {
+            cancelTimer = environment
+                    .timer()
+                    .after(leftNanos, () -> environment.worker().execute(this::flush));
+        }
+        return List.of();
+    }
+
+    private synchronized List<PendingOperation> withOther(PendingOperation other) {
+        if (fills.isEmpty() || !(other.isWrite() || readsFill(other))) {
+            return List.of(other);
+        }
+        fills.add(other);
+        return take();
+    }
+
+    private boolean readsFill(PendingOperation read) {
+        var entry = read.target().entry();
+        return entry == null
+                || fills.stream().anyMatch(fill -> entry.equals(fill.target().entry()));
+    }
+
+    private synchronized List<PendingOperation> take() {
+        var all = List.copyOf(fills);
+        if (!all.isEmpty()) {
+            fills.clear();
+            cancelTimer.run();
+            sentNanos = environment.nanoTime().getAsLong();
+        }
+        return all;
+    }
+
+    private void send(List<PendingOperation> operations) {
+        if (!operations.isEmpty()) {
+            dispatcher.accept(operations.toArray(PendingOperation[]::new));
+        }
+    }
+}
