@@ -136,6 +136,11 @@
           <version>7.5.2.RELEASE</version>
         </dependency>
         <dependency>
+          <groupId>tools.jackson.core</groupId>
+          <artifactId>jackson-databind</artifactId>
+          <version>3.1.8</version>
+        </dependency>
+        <dependency>
           <groupId>org.ehcache</groupId>
           <artifactId>ehcache</artifactId>
           <version>3.12.0</version>

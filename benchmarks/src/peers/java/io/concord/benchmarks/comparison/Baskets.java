@@ -5,12 +5,17 @@ import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import org.springframework.cache.annotation.CacheEvict;
 import org.springframework.cache.annotation.CachePut;
 import org.springframework.cache.annotation.Cacheable;
 
 /** The service of one instance of an application that keeps mutable beans in its caches. Its methods cost nothing. */
 public class Baskets {
+    static final int OFFERS = 200;
+
+    private final AtomicLong loadedOffers = new AtomicLong();
+
     /** A mutable bean, so each caller needs its own copy. */
     public static final class Basket implements Serializable {
         private static final long serialVersionUID = 1;
@@ -29,6 +34,33 @@ public class Baskets {
             this.total = BigDecimal.valueOf(id, 2);
             this.created = Instant.ofEpochSecond(id);
         }
+    }
+
+    /** A bean that is not serializable, as applications with JSON have them. */
+    public static final class Offer {
+        public long id;
+        public String name = "";
+        public BigDecimal price = BigDecimal.ZERO;
+        public boolean available;
+    }
+
+    @Cacheable("offers")
+    public List<Offer> offers(long shop) {
+        var offers = new ArrayList<Offer>();
+        for (int i = 0; i < OFFERS; i++) {
+            var offer = new Offer();
+            offer.id = i;
+            offer.name = "Offer " + i + " of shop " + shop;
+            offer.price = BigDecimal.valueOf(i, 2);
+            offer.available = true;
+            offers.add(offer);
+        }
+        loadedOffers.incrementAndGet();
+        return offers;
+    }
+
+    public long loadedOffers() {
+        return loadedOffers.get();
     }
 
     /** Returns version 0 after a miss. */

@@ -7,10 +7,16 @@ import com.hazelcast.config.NearCacheConfig;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.spring.cache.HazelcastCacheManager;
 import io.concord.spring.ConcordCacheManager;
+import java.util.List;
 import org.springframework.cache.CacheManager;
+import org.springframework.data.redis.cache.RedisCacheConfiguration;
 import org.springframework.data.redis.cache.RedisCacheManager;
 import org.springframework.data.redis.cache.RedisCacheWriter;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
+import org.springframework.data.redis.serializer.JacksonJsonRedisSerializer;
+import org.springframework.data.redis.serializer.RedisSerializationContext.SerializationPair;
+import org.springframework.data.redis.serializer.RedisSerializer;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Creates Spring's cache managers, each with a connection of its own. */
 final class CacheManagers {
@@ -44,10 +50,28 @@ final class CacheManagers {
 
     /** Waits for each write, as the other managers do. */
     static CacheManager redis(Cluster cluster) {
+        return redis(cluster, RedisSerializer.java());
+    }
+
+    static CacheManager redisWithJson(Cluster cluster) {
+        var mapper = new JsonMapper();
+        return redis(
+                cluster,
+                new JacksonJsonRedisSerializer<>(
+                        mapper, mapper.getTypeFactory().constructCollectionType(List.class, Baskets.Offer.class)));
+    }
+
+    static RedisCacheWriter redisWriter(Cluster cluster) {
         var connections =
                 new LettuceConnectionFactory(Machine.HOST, cluster.ports().get(0));
         connections.afterPropertiesSet();
-        return RedisCacheManager.builder(RedisCacheWriter.create(connections, writer -> writer.immediateWrites()))
+        return RedisCacheWriter.create(connections, writer -> writer.immediateWrites());
+    }
+
+    private static CacheManager redis(Cluster cluster, RedisSerializer<?> values) {
+        return RedisCacheManager.builder(redisWriter(cluster))
+                .cacheDefaults(RedisCacheConfiguration.defaultCacheConfig()
+                        .serializeValuesWith(SerializationPair.fromSerializer(values)))
                 .build();
     }
 

@@ -149,6 +149,28 @@ final class Servers {
         return await(ports, List.of(server), i -> answers(ports.get(i), "PING\r\nQUIT\r\n", "PONG"));
     }
 
+    /** Starts a primary and two replicas, which sync each write. */
+    Cluster durableRedis() throws IOException, InterruptedException {
+        var ports = machine.freePorts(MEMBERS);
+        var members = new ArrayList<Child>();
+        for (var port : ports) {
+            var name = "redis-" + port;
+            var command = new ProcessBuilder("redis-server", "--bind", HOST, "--port", port.toString(), "--save", "");
+            command.command().addAll(List.of("--appendonly", "yes", "--appendfsync", "always"));
+            if (!members.isEmpty()) {
+                command.command()
+                        .addAll(List.of("--replicaof", HOST, ports.get(0).toString()));
+            }
+            members.add(machine.start(
+                    name,
+                    command.directory(Files.createDirectory(machine.path(name)).toFile())));
+        }
+        return await(
+                ports,
+                members,
+                i -> i == 0 || answers(ports.get(i), "INFO replication\r\nQUIT\r\n", "master_link_status:up"));
+    }
+
     Cluster hazelcast() throws IOException, InterruptedException {
         var ports = machine.freePorts(MEMBERS);
         var members = new ArrayList<Child>();

@@ -1,25 +1,29 @@
 package io.concord.benchmarks.comparison;
 
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cache.CacheManager;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 
 /** Compares {@code preset=shared} with Redis: hits, misses and puts of a mutable bean in two instances. */
 public final class SharedComparison {
-    private static final String CONCORD = "Concord, `preset=shared`";
-    private static final String REDIS = "Redis";
+
     private static final int CALLERS = 16;
     private static final int KEYS = 2_000;
+    private static final int SHOPS = 20;
 
     /** A row of the table. */
     enum Work {
         HITS("hits"),
+        LARGE_HITS("hits of 200 plain beans; Redis has JSON"),
         MISSES("misses"),
+        LONE_MISSES("misses of one caller"),
         PUTS("puts"),
         PUTS_AND_READS("a put, then a read in the other instance");
 
@@ -35,32 +39,41 @@ public final class SharedComparison {
     public static void main(String[] arguments) {
         Machine.run(machine -> {
             var servers = new Servers(machine);
-            compare(servers.concord(), servers.redis(), new Turns(60, 15, 500));
+            compare(servers.concord(), servers.redis(), servers.durableRedis(), new Turns(30, 15, 500));
         });
     }
 
-    static void compare(Servers.Secured cluster, Cluster server, Turns turns)
+    static void compare(Servers.Secured cluster, Cluster plain, Cluster replicated, Turns turns)
             throws InterruptedException, ExecutionException {
-        var concord = new Shop(() -> CacheManagers.concordShared(cluster));
-        var redis = new Shop(() -> CacheManagers.redis(server));
+        var concord = new Shop("Concord, `preset=shared`", () -> CacheManagers.concordShared(cluster));
+        var durable = new Shop("durable Redis", () -> new DurableRedis(replicated));
+        var redis = new Shop("Redis without a disk", () -> CacheManagers.redis(plain));
+        var json = new Shop(redis.title, () -> CacheManagers.redisWithJson(plain));
         concord.fill(turns);
         redis.fill(turns);
-        var table = new Table("calls a second", List.of(CONCORD, REDIS));
-        turns.measure(List.of(Work.values()), work -> trials(work, concord, redis), table);
+        var table = new Table("calls a second", List.of(concord.title, durable.title, redis.title));
+        var peers = Map.of(Work.HITS, List.of(redis), Work.LARGE_HITS, List.of(json));
+        turns.measure(
+                List.of(Work.values()),
+                work -> trials(work, concord, peers.getOrDefault(work, List.of(durable, redis))),
+                table);
         table.print();
     }
 
-    static List<Trial> trials(Work work, Shop concord, Shop redis) {
-        var reference = new ShopTrial(work, redis, null);
-        return List.of(new ShopTrial(work, concord, reference), reference);
+    static List<Trial> trials(Work work, Shop concord, List<Shop> peers) {
+        var own = new ShopTrial(work, concord, null);
+        return Stream.<Trial>concat(Stream.of(own), peers.stream().map(peer -> new ShopTrial(work, peer, own)))
+                .toList();
     }
 
     /** Two instances of the application. Hits read the ids below {@code KEYS}, and each row with puts has as many further ids. */
     static final class Shop {
+        private final String title;
         private final List<Baskets> instances;
         private final AtomicLong counter = new AtomicLong();
 
-        Shop(Supplier<CacheManager> managers) {
+        Shop(String title, Supplier<CacheManager> managers) {
+            this.title = title;
             instances = List.of(instance(managers.get()), instance(managers.get()));
         }
 
@@ -84,13 +97,24 @@ public final class SharedComparison {
             var own = instances.get(caller % 2);
             switch (work) {
                 case HITS -> read(own, ThreadLocalRandom.current().nextInt(KEYS), 1);
-                case MISSES -> own.findNew(counter.incrementAndGet());
+                case LARGE_HITS -> readOffers(own);
+                case MISSES, LONE_MISSES -> own.findNew(counter.incrementAndGet());
                 case PUTS -> own.save(KEYS + idOf(caller), counter.incrementAndGet());
                 case PUTS_AND_READS -> {
                     var saved = own.save(2 * KEYS + idOf(caller), counter.incrementAndGet());
                     read(instances.get(1 - caller % 2), saved.id, saved.version);
                 }
             }
+        }
+
+        /** Fails unless it gets a copy. Each caller may load each list once. */
+        private static void readOffers(Baskets instance) {
+            var last =
+                    instance.offers(ThreadLocalRandom.current().nextInt(SHOPS)).get(Baskets.OFFERS - 1);
+            if (!last.available || instance.loadedOffers() > SHOPS * CALLERS) {
+                throw new IllegalStateException("the offers are no copy from the cache");
+            }
+            last.available = false;
         }
 
         /** Each caller puts its own keys, so it knows their versions. */
@@ -110,14 +134,14 @@ public final class SharedComparison {
     private static final class ShopTrial extends Trial {
         private final Work work;
         private final Shop shop;
-        private final @Nullable Trial redis;
+        private final @Nullable Trial concord;
 
-        /** @param redis null for the trial of Redis itself */
-        ShopTrial(Work work, Shop shop, @Nullable Trial redis) {
-            super(CALLERS);
+        /** @param concord null for the trial of Concord itself */
+        ShopTrial(Work work, Shop shop, @Nullable Trial concord) {
+            super(work == Work.LONE_MISSES ? 1 : CALLERS);
             this.work = work;
             this.shop = shop;
-            this.redis = redis;
+            this.concord = concord;
         }
 
         @Override
@@ -129,15 +153,15 @@ public final class SharedComparison {
         @Override
         void turn(Turns turns) throws InterruptedException, ExecutionException {
             super.turn(turns);
-            if (work == Work.MISSES) {
+            if (work == Work.MISSES || work == Work.LONE_MISSES) {
                 shop.instances.forEach(Baskets::clearNew);
             }
         }
 
         @Override
         void report(Table table) {
-            var share = redis == null ? "" : " (" + Table.number(shareOf(redis)) + ")";
-            table.put(work.title, redis == null ? REDIS : CONCORD, rate() + share);
+            var share = concord == null ? "" : " (" + Table.number(concord.shareOf(this)) + ")";
+            table.put(work.title, shop.title, rate() + share);
         }
     }
 }
