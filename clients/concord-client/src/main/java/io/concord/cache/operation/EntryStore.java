@@ -373,9 +373,11 @@ public record EntryStore<K, V>(
          *     change
          */
         public <R> CompletionStage<R> write(DataOperation.Change change, Runnable forget, Function<Outcome, R> result) {
+            var next = new Continuation(where);
+            var handling = new Handling(left, next.waiter(), false, inBackground);
             return store.opening
-                    .whenOpen(() -> submitted(change, forget), ifEmpty(change))
-                    .thenApplyAsync(reply -> result.apply(reply.outcome()), where);
+                    .whenOpen(() -> submitted(change, handling, forget), ifEmpty(change))
+                    .thenApplyAsync(reply -> result.apply(reply.outcome()), next);
         }
 
         /** Returns the reply of an empty cache to a removal or a read; null for other changes. */
@@ -389,13 +391,13 @@ public record EntryStore<K, V>(
             return change instanceof DataOperation.DeleteRange ? Reply.first(new DataOutcome.RangeDeleted(0, 0)) : null;
         }
 
-        private CompletionStage<Reply> submitted(DataOperation.Change change, Runnable forget) {
+        private CompletionStage<Reply> submitted(DataOperation.Change change, Handling handling, Runnable forget) {
             if (!where.allowsChange()) {
                 return interrupted();
             }
             var sent = change instanceof DataOperation.DeleteRange range
                     ? new BulkRemovals(store.connection, left).clear(range)
-                    : store.connection.write(change, new Handling(left, where.asWaiter(), false, inBackground));
+                    : store.connection.write(change, handling);
             var reply = sent.whenComplete((answer, failure) -> forget.run());
             forget.run();
             return reply;

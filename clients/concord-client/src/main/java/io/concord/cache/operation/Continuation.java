@@ -1,0 +1,39 @@
+package io.concord.cache.operation;
+
+import io.concord.cache.store.Caller;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+
+/** Runs the step after one answer on its caller. If the answer has arrived there already, the step needs no second change of threads. */
+final class Continuation implements Executor {
+    private final Caller caller;
+    private volatile @Nullable Thread answering;
+
+    Continuation(Caller caller) {
+        this.caller = caller;
+    }
+
+    /** See {@link Caller#asWaiter}. */
+    @Nullable Executor waiter() {
+        var waiter = caller.asWaiter();
+        return waiter == null ? null : answer -> waiter.execute(() -> receive(answer));
+    }
+
+    private void receive(Runnable answer) {
+        answering = Thread.currentThread();
+        try {
+            answer.run();
+        } finally {
+            answering = null;
+        }
+    }
+
+    @Override
+    public void execute(Runnable step) {
+        if (Thread.currentThread().equals(answering)) {
+            step.run();
+        } else {
+            caller.execute(step);
+        }
+    }
+}
