@@ -65,7 +65,7 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
         this.methods = methods;
         this.name = methods.entries.getName();
         this.calls = new DirectCalls(methods.results, methods);
-        this.hasPlainHits = methods.verifier == null;
+        this.hasPlainHits = methods.verifier == null && methods.results.localHits() != null;
         this.writes = new Writes(methods, calls, this::storable, continuations);
         this.retrievals = new Retrievals(methods, calls, continuations);
     }

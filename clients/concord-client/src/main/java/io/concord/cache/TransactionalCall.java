@@ -396,7 +396,8 @@ public record TransactionalCall(
     /** Like {@link #evictAlias}, for {@link OtherSpellings}. After the commit, no load can read the old row, so one removal is enough. */
     CompletionStage<Boolean> evictBesidePut(Key name, Supplier<CompletionStage<Boolean>> removal) {
         var transaction = transactionOfChange();
-        return transaction != null && transaction.open().isEnding() && transaction.outer() == null
+        var outer = transaction == null ? null : transaction.outer();
+        return transaction != null && transaction.isEnding() && (outer == null || !outer.isolates())
                 ? cache.changeOrPostpone(new Scope.One(name), removal)
                 : evictAlias(name, removal);
     }

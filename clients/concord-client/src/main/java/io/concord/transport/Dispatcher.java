@@ -389,7 +389,8 @@ final class Dispatcher implements AutoCloseable {
     private void complete(List<PendingOperation> ended) {
         var done = new ArrayList<PendingOperation>();
         for (var pending : ended) {
-            if (!passesToWaiter(pending)) {
+            // Waking many threads would keep the reader from the next answer.
+            if (ended.size() > SMALL_BATCH || !passesToWaiter(pending)) {
                 done.add(pending);
             }
         }

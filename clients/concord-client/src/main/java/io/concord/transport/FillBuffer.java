@@ -17,6 +17,9 @@ final class FillBuffer {
     private final TransportEnvironment environment;
     private final Consumer<PendingOperation[]> dispatcher;
 
+    /** Lets the other operations pass without the lock. */
+    private volatile boolean isEmpty = true;
+
     // Guarded by this.
     private final List<PendingOperation> fills = new ArrayList<>();
     private Runnable cancelTimer = () -> {};
@@ -31,7 +34,11 @@ final class FillBuffer {
 
     /** Passes on any other operation at once. A write takes the waiting fills along, and so does a read that must see one. */
     void submit(PendingOperation pending) {
-        send(pending.handling().inBackground() ? withFill(pending) : withOther(pending));
+        if (pending.handling().inBackground()) {
+            send(withFill(pending));
+        } else {
+            send(isEmpty ? List.of(pending) : withOther(pending));
+        }
     }
 
     void flush() {
@@ -47,6 +54,7 @@ final class FillBuffer {
 
     private synchronized List<PendingOperation> withFill(PendingOperation fill) {
         fills.add(fill);
+        isEmpty = false;
         long leftNanos = sentNanos + DELAY_NANOS_MAX - environment.nanoTime().getAsLong();
         if (closed || fills.size() >= FILLS_MAX || leftNanos <= 0) {
             return take();
@@ -77,6 +85,7 @@ final class FillBuffer {
         var all = List.copyOf(fills);
         if (!all.isEmpty()) {
             fills.clear();
+            isEmpty = true;
             cancelTimer.run();
             sentNanos = environment.nanoTime().getAsLong();
         }
