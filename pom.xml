@@ -158,11 +158,10 @@
     <mybatis.version>3.5.19</mybatis.version>
     <mybatis-plus.version>3.5.12</mybatis-plus.version>
     <mybatis-spring.version>3.0.5</mybatis-spring.version>
-    <!-- The last line for Java 17. -->
-    <mybatis-plus.version>3.5.12</mybatis-plus.version>
     <spring-security.version>7.1.2</spring-security.version>
     <jackson.version>3.1.7</jackson.version>
     <jackson-2.version>2.21.7</jackson-2.version>
+    <!-- The last line for Java 17. -->
     <jooq.version>3.19.40</jooq.version>
     <hikari.version>7.0.2</hikari.version>
     <!-- The last line under the Apache License. -->

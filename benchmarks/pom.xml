@@ -138,7 +138,7 @@
         <dependency>
           <groupId>tools.jackson.core</groupId>
           <artifactId>jackson-databind</artifactId>
-          <version>3.1.8</version>
+          <version>${jackson.version}</version>
         </dependency>
         <dependency>
           <groupId>org.ehcache</groupId>

@@ -8,6 +8,8 @@ import jakarta.enterprise.inject.se.SeContainerInitializer;
 import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
 import jakarta.enterprise.inject.spi.Extension;
 import jakarta.inject.Singleton;
+import java.util.ArrayList;
+import java.util.List;
 import javax.cache.CacheManager;
 
 /** Starts Weld with a test's cache manager. */
@@ -16,15 +18,16 @@ public final class Containers {
 
     record Parts(CacheManager manager) {}
 
+    /** Turns each object into a bean of its class. */
     static class Given implements Extension {
-        private final Parts parts;
+        private final List<Object> objects;
 
-        Given(Parts parts) {
-            this.parts = parts;
+        Given(List<Object> objects) {
+            this.objects = objects;
         }
 
         void add(@Observes AfterBeanDiscovery beans) {
-            beans.addBean().types(Parts.class).createWith(context -> parts);
+            objects.forEach(object -> beans.addBean().types(object.getClass()).createWith(context -> object));
         }
     }
 
@@ -38,10 +41,18 @@ public final class Containers {
     }
 
     public static SeContainer start(CacheManager manager, Class<?> bean) {
+        return start(manager, List.of(), bean);
+    }
+
+    /** @param injectable further objects that the beans can inject */
+    public static SeContainer start(CacheManager manager, List<Object> injectable, Class<?>... beans) {
+        var objects = new ArrayList<>(injectable);
+        objects.add(new Parts(manager));
         return SeContainerInitializer.newInstance()
                 .disableDiscovery()
-                .addExtensions(new ConcordExtension(), new Given(new Parts(manager)))
-                .addBeanClasses(Producers.class, bean)
+                .addExtensions(new ConcordExtension(), new Given(objects))
+                .addBeanClasses(Producers.class)
+                .addBeanClasses(beans)
                 .initialize();
     }
 }

@@ -4,7 +4,6 @@ import java.io.Externalizable;
 import java.io.Serializable;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -42,13 +41,13 @@ record PlainBean(Constructor<?> constructor, List<Field> fields, boolean isRecor
             throws ReflectiveOperationException {
         boolean isSerializable = Serializable.class.isAssignableFrom(type);
         var fields = ObjectShape.instanceFields(type);
-        boolean keepsAll = lacksConstants && fields.stream().allMatch(DeclaredTypes::isSerialized);
+        boolean keepsAll = lacksConstants
+                && !ValueShape.choosesFields(type)
+                && fields.stream().allMatch(DeclaredTypes::isSerialized);
         for (var each = type; each != Object.class; each = each.getSuperclass()) {
             if (DeclaredTypes.isOfJdk(each) || Serializable.class.isAssignableFrom(each) != isSerializable) {
                 return Optional.empty();
             }
-            keepsAll &= Arrays.stream(each.getDeclaredFields())
-                    .noneMatch(field -> field.getName().equals("serialPersistentFields"));
         }
         return (isSerializable || keepsAll) && fields.stream().allMatch(Field::trySetAccessible)
                 ? Optional.of(new PlainBean(ObjectShape.blank(type), fields, false, keepsAll))

@@ -68,7 +68,7 @@ record ValueShape(
                         .noneMatch(field -> field.getName().startsWith("this$"));
     }
 
-    private static boolean choosesFields(@Nullable Class<?> type) {
+    static boolean choosesFields(@Nullable Class<?> type) {
         return type != null
                 && (Stream.of(type.getDeclaredFields())
                                 .anyMatch(field -> field.getName().equals("serialPersistentFields"))

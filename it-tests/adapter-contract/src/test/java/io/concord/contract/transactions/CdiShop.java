@@ -1,16 +1,13 @@
 package io.concord.contract.transactions;
 
-import io.concord.cdi.internal.ConcordExtension;
+import io.concord.contract.Containers;
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.Produces;
 import jakarta.enterprise.inject.se.SeContainer;
-import jakarta.enterprise.inject.se.SeContainerInitializer;
-import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
-import jakarta.enterprise.inject.spi.Extension;
 import jakarta.inject.Singleton;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Set;
 import java.util.function.IntSupplier;
 import javax.cache.CacheManager;
@@ -27,32 +24,11 @@ final class CdiShop implements Shop {
     private final SeContainer container;
     private final Prices prices;
 
-    record Parts(CacheManager caches, Jta jta) {}
-
-    /** Gives a container the objects of its test. */
-    static class Given implements Extension {
-        private final Parts parts;
-
-        Given(Parts parts) {
-            this.parts = parts;
-        }
-
-        void add(@Observes AfterBeanDiscovery beans) {
-            beans.addBean().types(Parts.class).createWith(context -> parts);
-        }
-    }
-
     @Singleton
     static class Producers {
         @Produces
-        @Singleton
-        CacheManager caches(Parts parts) {
-            return parts.caches();
-        }
-
-        @Produces
-        TransactionSynchronizationRegistry registry(Parts parts) {
-            return parts.jta().registry();
+        TransactionSynchronizationRegistry registry(Jta jta) {
+            return jta.registry();
         }
     }
 
@@ -77,11 +53,7 @@ final class CdiShop implements Shop {
 
     CdiShop(Database database, CacheManager caches) {
         jta = new Jta(database);
-        container = SeContainerInitializer.newInstance()
-                .disableDiscovery()
-                .addExtensions(new ConcordExtension(), new Given(new Parts(caches, jta)))
-                .addBeanClasses(Producers.class, Prices.class)
-                .initialize();
+        container = Containers.start(caches, List.of(jta), Producers.class, Prices.class);
         prices = container.select(Prices.class).get();
     }
 
