@@ -298,6 +298,18 @@ class DispatcherTest {
     }
 
     @Test
+    void a_single_caller_with_a_fill_is_not_waited_for() {
+        prime();
+        dispatcher.submit(fill("rice"), read("salt", Handling.USUAL));
+        settle();
+        int requests = exchange.posts().size();
+
+        put("tea", "v");
+
+        assertThat(exchange.posts()).hasSize(requests + 1);
+    }
+
+    @Test
     void a_request_trusts_clocks_only_if_all_its_reads_do() {
         prime();
         var trusting = Handling.USUAL.trustingClocks();

@@ -128,7 +128,9 @@ class RedisComparisonTest {
         var withJson = new Rivals(two(Provider.REDIS_JSON, isTransactionAware), withJdk.concord(), isTransactionAware);
 
         for (int number = 0; number < PROGRAMS; number++) {
-            (number % 2 == 0 ? withJdk : withJson).assertAgree(Step.program(random));
+            var program = Step.program(random);
+            withJdk.assertAgree(program);
+            withJson.assertAgree(program);
         }
     }
 
