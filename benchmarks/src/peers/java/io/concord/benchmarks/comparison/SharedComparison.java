@@ -112,7 +112,7 @@ public final class SharedComparison {
             var last =
                     instance.offers(ThreadLocalRandom.current().nextInt(SHOPS)).get(Baskets.OFFERS - 1);
             if (!last.available || instance.loadedOffers() > SHOPS * CALLERS) {
-                throw new IllegalStateException("the offers are no copy from the cache");
+                throw new IllegalStateException("the offers are not a copy from the cache");
             }
             last.available = false;
         }

@@ -19,7 +19,7 @@ import java.util.function.Supplier;
  * them all. A put removes only loads, because a released program may use {@code 7L} and {@code "7"} for different puts.
  */
 record OtherSpellings(ClusterBackend cluster, KeySpellings spellings) {
-    /** A writer would not see these removals. */
+    /** Excludes a cache with a {@code CacheWriter}, because these removals would bypass it. */
     private boolean apply() {
         return cluster.retention() == Retention.PUTS && !cluster.integration().hasWriter();
     }
@@ -30,7 +30,7 @@ record OtherSpellings(ClusterBackend cluster, KeySpellings spellings) {
         }
     }
 
-    /** Each name costs a write. So a put has only the names that this instance's reads suggest. */
+    /** Each name costs a write. So a put considers only the types of keys that this instance has read. */
     Set<Key> names(Object key, boolean isPut) {
         if (!apply()) {
             return Set.of();

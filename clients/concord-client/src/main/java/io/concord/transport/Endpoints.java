@@ -47,7 +47,7 @@ final class Endpoints {
 
     /** Returns whether the endpoint can take another batch. */
     boolean hasRoom(Endpoint endpoint) {
-        // Fills in the background have as many places again, so that reads do not wait for their disks.
+        // Up to inFlightMax background requests do not count, so that reads do not wait for disks.
         return endpoint.inFlight() - Math.min(endpoint.inBackground(), inFlightMax) < inFlightMax;
     }
 

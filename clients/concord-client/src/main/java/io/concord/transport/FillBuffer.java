@@ -7,8 +7,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Collects the fills for which no caller waits, so that many share one sync of the disks. A fill after a quiet time goes at once.
- * An operation of another thread can overtake a fill, whose stamp then keeps it from undoing a change. Thread-safe.
+ * Collects the fills for which no caller waits, so that many share one sync of the disks. The first fill after a pause is sent at once.
+ * A later write can overtake a fill. The cluster then refuses the fill because of its stamp. Thread-safe.
  */
 final class FillBuffer {
     static final int FILLS_MAX = 32;
@@ -32,7 +32,7 @@ final class FillBuffer {
         this.sentNanos = environment.nanoTime().getAsLong() - DELAY_NANOS_MAX;
     }
 
-    /** Passes on any other operation at once. A write takes the waiting fills along, and so does a read that must see one. */
+    /** Buffers only background fills. The buffer is flushed before each write, and before a read of a buffered key. */
     void submit(PendingOperation pending) {
         if (pending.handling().inBackground()) {
             send(withFill(pending));

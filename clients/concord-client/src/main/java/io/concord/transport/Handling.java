@@ -5,7 +5,7 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A caller's wishes for one operation. A connection may ignore them.
+ * The options of one operation. A connection may ignore them.
  *
  * @param left the time limit, if it is shorter than that of the connection
  * @param waiter completes the operation's stage in place of a callback thread. The connection's reader calls it, so it must only queue

@@ -62,9 +62,9 @@ final class PendingOperation {
     }
 
     /** Must be called before the operation is submitted. */
-    PendingOperation with(Handling wishes) {
-        handling = wishes;
-        return within(wishes.left());
+    PendingOperation with(Handling options) {
+        handling = options;
+        return within(options.left());
     }
 
     Handling handling() {

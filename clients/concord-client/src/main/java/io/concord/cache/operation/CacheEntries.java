@@ -79,7 +79,7 @@ public record CacheEntries<K, V>(
                 : tags;
     }
 
-    /** Adds the mark that lets the store drop a loaded value, if the cache allows that and the entry has room for it. */
+    /** Adds the tag that lets the store drop a loaded value, if the cache allows that and the entry has room for it. */
     public Set<String> tagsOfLoad(Set<String> tags) {
         if (!setup.get().evictsOnlyLoads() || tags.size() >= Limits.TAGS_MAX) {
             return tags;
@@ -109,14 +109,14 @@ public record CacheEntries<K, V>(
                                 throw new RefusedException(
                                         PUT_UNREADABLE,
                                         "the key has a value that does not fit the classes of this instance. It may be a put, and a load never"
-                                                + " replaces a put. Keep the classes compatible, or evict the key or clear the cache");
+                                                + " replaces a put. Keep the classes compatible, evict the key, or clear the cache");
                             }
                             return access.fill(name, fill, miss.unchanged());
                         },
                         access.where());
     }
 
-    /** Earlier clients do not mark their loads. So an entry without a mark gives way, but only to real data in the same format. */
+    /** Earlier clients do not tag their loads. So a load may replace an entry without a tag, unless the load is null or has another content type. */
     private static boolean mayBePut(Entry entry, Step.Fill load, boolean isNull) {
         boolean hasOtherFormat =
                 !entry.value().contentType().equals(load.content().value().contentType());

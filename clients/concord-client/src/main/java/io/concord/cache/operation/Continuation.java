@@ -4,7 +4,7 @@ import io.concord.cache.store.Caller;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the step after one answer on its caller. If the answer has arrived there already, the step needs no second change of threads. */
+/** Runs the step that follows an answer on the caller's executor. If that executor is delivering the answer, the step runs directly. */
 final class Continuation implements Executor {
     private final Caller caller;
     private volatile @Nullable Thread answering;

@@ -116,8 +116,8 @@ public final class CacheSetup {
     }
 
     /**
-     * Like {@link #eviction}, but ends the limits of earlier starts that the application no longer sets. An application without a preset,
-     * a size and {@code evictable} may only use another application's cache, so it ends none.
+     * Like {@link #eviction}, but removes the limits that the application no longer sets. An application that sets no preset, no size
+     * and no {@code evictable} removes no limit, because the cache may belong to another application.
      */
     public Eviction evictionToSend() {
         var own = eviction();

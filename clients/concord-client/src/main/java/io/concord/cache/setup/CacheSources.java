@@ -111,7 +111,7 @@ public record CacheSources(
                 : own;
     }
 
-    /** Omits the old cache's settings unless they suit these values. A size or a time that was meant for copies would harm state. */
+    /** Omits the old cache's settings unless they suit these values. A limit or an expiry for cached results would lose data that only the cache has. */
     CacheSources forValues(boolean areLocal) {
         boolean isState = keepsAllEntries() && sharedPreset().isEmpty();
         return isState || (hadLocalValues() && !areLocal) ? with(OLD_CACHE, all -> SettingLayer.EMPTY) : this;

@@ -4,8 +4,8 @@ import java.util.Optional;
 
 /**
  * Says whether a cache makes room by evicting entries, and at which size. If all settings are empty, they stay as they are in the cluster.
- * Otherwise an empty limit ends. The
- * operator's settings of the namespace override these, see {@code docs/shared/memory.md}.
+ * Otherwise an empty limit removes the limit that an application has set before.
+ * The operator's settings of the namespace override these, see {@code docs/shared/memory.md}.
  *
  * @param evictable if empty, a limit makes the cache evictable. A cache that is not evictable refuses writes at its limit
  * @param maxEntries limit of the number of entries; 0 removes it for shared values, and restores the default of 10,000 for local values

@@ -15,7 +15,7 @@ import java.util.concurrent.Callable;
  * nested classes of those, and the types of their fields. Safe for use by several threads.
  */
 final class Implementations {
-    /** Objects of these types act, and are no data. */
+    /** These types run code or hold resources, so no declared type allows them. */
     private static final List<Class<?>> ACTIVE =
             List.of(InvocationHandler.class, ClassLoader.class, AutoCloseable.class, Runnable.class, Callable.class);
 

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the keys of other types that have the text of a key, such as {@code 7} and {@code "7"} for {@code 7L}. Redis takes them for one
- * key. Their stored names are released and stay apart, so a change must name each of them. Thread-safe.
+ * key. Concord stores them under different names, so an eviction must remove each name. Thread-safe.
  */
 public final class KeySpellings {
     /** Allows all combinations for three numbers in one key. */

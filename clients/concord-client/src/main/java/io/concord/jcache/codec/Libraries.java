@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Knows where a library ends, and the values of libraries that no declared type leads to. */
+/** Decides whether two classes belong to one library, and lists the library classes that need no declaration. */
 final class Libraries {
     /** Methods declare these by an interface of the JDK or of another jar, or a library puts them itself. They hold only data. */
     private static final Set<String> VALUES = KnownTypes.names("""

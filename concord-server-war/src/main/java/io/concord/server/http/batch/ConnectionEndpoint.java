@@ -146,7 +146,7 @@ public class ConnectionEndpoint extends HttpServlet {
             return true;
         }
 
-        /** Tells a client that asks that it can send single requests, and reads under a lease. */
+        /** Chooses the preferred subprotocol among those that the client offers. */
         @Override
         public String getNegotiatedSubprotocol(List<String> supported, List<String> requested) {
             return ConnectionRequest.SUBPROTOCOLS.stream()

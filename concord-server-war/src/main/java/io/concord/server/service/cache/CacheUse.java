@@ -117,8 +117,10 @@ public final class CacheUse {
         return space.isEvictable() || view.get().evictable(space.namespace()).count() > 0;
     }
 
-    /** Records a write, which every member sees in the log. Returns whether the leader should make room at once. The loads of a
-     * cache without a limit can wait for the periodic check. */
+    /**
+     * Records a write, which every member sees in the log. Returns whether the leader should make room at once. The loads of a
+     * cache without a limit can wait for the periodic check.
+     */
     public boolean written(EntryName at) {
         forgetMiss(at);
         var cache = view.get().namespace(at.namespace()).filter(this::isEvictable);

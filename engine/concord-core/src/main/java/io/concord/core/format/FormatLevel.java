@@ -29,7 +29,7 @@ public final class FormatLevel {
     /** The level from which backups have Concord's own tokens, and members tell each other which tokens expire soon. */
     public static final int SEVENTH = 7;
 
-    /** The level from which the loaded values of a cache make room, even if its namespace is not evictable. */
+    /** The level from which the loaded values of a cache are evictable even if its namespace is not, and a leader can have a lease. */
     public static final int EIGHTH = 8;
 
     /** The highest level that fits into its field in the formats. */

@@ -27,7 +27,7 @@ public record ConnectionRequest(
     /** The subprotocol of a server that takes {@link #trustsClocks}, and all that {@link SingleRequest#SUBPROTOCOL} allows. */
     public static final String LEASE_SUBPROTOCOL = "concord-leased-reads";
 
-    /** The best one comes first. */
+    /** The subprotocols in the order of preference. */
     public static final List<String> SUBPROTOCOLS = List.of(LEASE_SUBPROTOCOL, SingleRequest.SUBPROTOCOL);
 
     /** Maximum size of a frame of the WebSocket. A longer message consists of several frames (RFC 6455 §5.4). */
