@@ -1,10 +1,14 @@
 package io.concord.settings;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +21,44 @@ public final class ConfigVariables {
     private static final List<String> TEST_FRAMEWORKS = List.of("org.junit.", "org.testng.");
 
     private ConfigVariables() {}
+
+    /**
+     * Returns the client's settings in MicroProfile Config, without those that a variable overrides.
+     *
+     * @param ordinals returns the ordinal of the source that has a name
+     * @param sources the highest priority first
+     */
+    public static Map<String, String> clientSettings(
+            Iterable<String> names,
+            Function<String, @Nullable String> values,
+            ToIntFunction<String> ordinals,
+            Stream<Function<String, @Nullable String>> sources) {
+        var settings = new HashMap<String, String>();
+        for (var name : names) {
+            var value = name.startsWith("concord.client.") ? values.apply(name) : null;
+            if (value != null
+                    && !override(
+                            name, ordinals.applyAsInt(name), System.getenv().keySet())) {
+                settings.put(name, value);
+            }
+        }
+        var key = ClientKey.ENDPOINTS.key();
+        Optional.ofNullable(values.apply(key))
+                .flatMap(address -> storeOfTestInProfiles(address, sources))
+                .ifPresent(store -> settings.put(key, store));
+        return settings;
+    }
+
+    /** Returns whether a system property, a variable or the file {@code concord.properties} has a setting. */
+    public static boolean isSetOutsideOfFramework(String name) {
+        var sources = SettingSources.of(
+                new Properties(),
+                System.getProperties(),
+                System.getenv(),
+                Thread.currentThread().getContextClassLoader());
+        return ClientKey.all()
+                .anyMatch(key -> key.key().equals(name) && sources.ambient(key).isPresent());
+    }
 
     /**
      * Returns the embedded store that a running test must use, whatever cluster an environment variable names. Outside of tests it is

@@ -17,7 +17,7 @@ class CdiIT extends CdiContract {
     @Override
     protected ApplicationServer start(Map<String, String> environment) throws IOException {
         var configuration = Examples.of("docs/caches/cdi.md", "xml")
-                .get(1)
+                .get(2)
                 .replace("</server>", "<mpMetrics authentication=\"false\"/></server>");
         return new ShopServer(
                 Clusters.emptied("cdi").resolve("server"),

@@ -73,6 +73,7 @@ final class JavaApi {
             "io.concord.jcache.codec",
             "io.concord.jcache.event",
             "io.concord.jcache.foreign",
+            "io.concord.jcache.hibernate.ObservingServices",
             "io.concord.jcache.local",
             "io.concord.jcache.management",
             "io.concord.jcache.operation",

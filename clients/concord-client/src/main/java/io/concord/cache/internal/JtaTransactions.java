@@ -38,6 +38,11 @@ public final class JtaTransactions implements CallContext {
         }
     }
 
+    /** Notes that the transaction of this thread has just begun. Without this call, its start is an estimate. */
+    public static void noteStart(TransactionSynchronizationRegistry registry) {
+        registry.putResource(JtaTransactions.class, System.nanoTime());
+    }
+
     @Override
     public @Nullable CacheTransaction transaction() {
         var ending = current();
@@ -65,7 +70,10 @@ public final class JtaTransactions implements CallContext {
         try {
             var ending = (Ending) registry.getResource(Ending.class);
             if (ending == null && registry.getTransactionStatus() == Status.STATUS_ACTIVE) {
-                ending = new Ending(CacheTransaction.collecting(null), DataAge.ofUnseenStart());
+                long began = registry.getResource(JtaTransactions.class) instanceof Long noted
+                        ? noted
+                        : DataAge.ofUnseenStart();
+                ending = new Ending(CacheTransaction.collecting(null), began);
                 registry.registerInterposedSynchronization(ending);
                 registry.putResource(Ending.class, ending);
             }

@@ -31,8 +31,8 @@ final class ChangeMarks {
     /** After this time, a mark from before a load may have expired. The other half of its life is for the database's commit. */
     private static final long TRUST_NANOS = TimeUnit.MILLISECONDS.toNanos(LIFE_MILLIS / 2);
 
-    private static final String PREFIX = CacheKeys.MARK_PREFIX + UUID.randomUUID() + "/";
-    private static final AtomicLong NUMBERS = new AtomicLong();
+    private final String prefix = CacheKeys.MARK_PREFIX + UUID.randomUUID() + "/";
+    private final AtomicLong numbers = new AtomicLong();
 
     private final RowRequests requests;
     private final RegionPolicy policy;
@@ -110,7 +110,7 @@ final class ChangeMarks {
 
     Key takeName() {
         var name = freeNames.poll();
-        return name != null ? name : new Key(PREFIX + NUMBERS.incrementAndGet());
+        return name != null ? name : new Key(prefix + numbers.incrementAndGet());
     }
 
     CompletionStage<?> set(Key name, List<String> marked) {

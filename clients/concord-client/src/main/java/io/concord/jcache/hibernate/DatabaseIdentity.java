@@ -14,6 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
 import org.hibernate.engine.config.spi.ConfigurationService;
 import org.hibernate.engine.jdbc.spi.JdbcServices;
@@ -26,7 +27,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class DatabaseIdentity {
     private static final System.Logger LOG = System.getLogger(DatabaseIdentity.class.getName());
-    private static final String THIS_JVM = UUID.randomUUID().toString();
+
+    /** Is set on first use, because the build of a native image would give all instances the same value. */
+    private static final AtomicReference<@Nullable UUID> THIS_JVM = new AtomicReference<>();
+
     private static final String POSTGRESQL = "PostgreSQL";
 
     /** One host name can mean two servers, as in two namespaces of Kubernetes. A restored backup keeps its system identifier. */
@@ -103,7 +107,7 @@ final class DatabaseIdentity {
         if (!address.contains("//") && !address.contains("@")) {
             facts.add(
                     IN_MEMORY.matcher(url).find()
-                            ? THIS_JVM
+                            ? thisJvm()
                             : host() + (product.equals("H2") ? "" : System.getProperty("user.dir")));
         } else if (address.contains("localhost") || address.contains("///")) {
             // Instances on different hosts may reach one server, each through a local proxy.
@@ -133,12 +137,17 @@ final class DatabaseIdentity {
         return LOOPBACK.matcher(base + options).replaceAll("localhost");
     }
 
+    private static String thisJvm() {
+        THIS_JVM.compareAndSet(null, UUID.randomUUID());
+        return String.valueOf(THIS_JVM.get());
+    }
+
     private static String host() {
         try {
             return InetAddress.getLocalHost().toString();
         } catch (UnknownHostException e) {
             // The message contains the name that has no address.
-            return Objects.requireNonNullElse(e.getMessage(), THIS_JVM);
+            return Objects.requireNonNullElse(e.getMessage(), thisJvm());
         }
     }
 

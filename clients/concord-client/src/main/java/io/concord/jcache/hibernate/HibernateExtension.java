@@ -29,8 +29,7 @@ public final class HibernateExtension implements ServiceContributor, Integrator 
     @Override
     public void contribute(StandardServiceRegistryBuilder services) {
         if (APPLIES) {
-            services.addInitiator(WriteObserver.initiator());
-            services.addInitiator(StatementObserver.initiator());
+            ObservingServices.initiators().forEach(services::addInitiator);
             services.addInitiator(new RegionFactoryInitiator() {
                 @Override
                 protected RegionFactory resolveRegionFactory(

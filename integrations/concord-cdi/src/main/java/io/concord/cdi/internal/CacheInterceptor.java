@@ -4,6 +4,7 @@ import jakarta.annotation.Priority;
 import jakarta.enterprise.util.AnnotationLiteral;
 import jakarta.inject.Inject;
 import jakarta.interceptor.AroundInvoke;
+import jakarta.interceptor.AroundTimeout;
 import jakarta.interceptor.Interceptor;
 import jakarta.interceptor.InterceptorBinding;
 import jakarta.interceptor.InvocationContext;
@@ -42,6 +43,12 @@ public class CacheInterceptor implements Serializable {
 
     @AroundInvoke
     @Nullable Object intercept(InvocationContext call) throws Exception {
+        return methods.invoke(call);
+    }
+
+    /** Timers of EJB do not pass {@link AroundInvoke}. */
+    @AroundTimeout
+    @Nullable Object interceptTimer(InvocationContext call) throws Exception {
         return methods.invoke(call);
     }
 }

@@ -10,6 +10,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import javax.cache.CacheException;
 import javax.cache.annotation.CacheKeyGenerator;
@@ -37,9 +39,18 @@ public class CachedMethods {
     @Nullable Object invoke(InvocationContext call) throws Exception {
         var operations = extension.operations(call.getTarget().getClass(), call.getMethod());
         var shared = new Advice.Shared();
+        var running = new AtomicReference<Future<?>>();
+        Advice.Body method = () -> {
+            var returned = call.proceed();
+            if (returned instanceof Future<?> future && operations.get(0).returnsPlainFuture()) {
+                running.set(future);
+                return PlainFutures.toStage(future);
+            }
+            return returned;
+        };
         Object result;
         try {
-            result = invoke(call, operations.iterator(), shared);
+            result = invoke(call, operations.iterator(), shared, method);
         } catch (Exception | Error thrown) {
             try {
                 shared.settle();
@@ -49,17 +60,24 @@ public class CachedMethods {
             throw thrown;
         }
         if (result instanceof CompletionStage<?> stage && operations.get(0).returnsStage()) {
-            return stage.whenComplete((value, thrown) -> shared.settle());
+            var settled = stage.whenComplete((value, thrown) -> shared.settle());
+            var future = running.get();
+            // A cancelled write can still succeed, so only a load can be cancelled. The further stage keeps a
+            // cancellation from the eviction.
+            return future != null && operations.get(0).getCacheAnnotation() instanceof CacheResult
+                    ? PlainFutures.cancelling(future, settled)
+                    : settled.thenApply(value -> value);
         }
         shared.settle();
         return result;
     }
 
-    private @Nullable Object invoke(InvocationContext call, Iterator<Operation> operations, Advice.Shared shared)
+    private @Nullable Object invoke(
+            InvocationContext call, Iterator<Operation> operations, Advice.Shared shared, Advice.Body method)
             throws Exception {
         if (!operations.hasNext()) {
             shared.settle();
-            return call.proceed();
+            return method.run();
         }
         var operation = operations.next();
         // Not computeIfAbsent: the application's factory may call cached methods.
@@ -68,7 +86,7 @@ public class CachedMethods {
             advice = prepare(operation);
             prepared.put(operation, advice);
         }
-        return advice.around(new Invocation(operation, call), shared, () -> invoke(call, operations, shared));
+        return advice.around(new Invocation(operation, call), shared, () -> invoke(call, operations, shared, method));
     }
 
     @SuppressWarnings("unchecked")

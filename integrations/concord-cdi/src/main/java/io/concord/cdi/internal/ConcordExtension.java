@@ -11,6 +11,7 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.Default;
 import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
+import jakarta.enterprise.inject.spi.AfterDeploymentValidation;
 import jakarta.enterprise.inject.spi.AnnotatedMethod;
 import jakarta.enterprise.inject.spi.BeforeBeanDiscovery;
 import jakarta.enterprise.inject.spi.BeforeShutdown;
@@ -19,6 +20,7 @@ import jakarta.enterprise.inject.spi.ProcessAnnotatedType;
 import jakarta.enterprise.inject.spi.ProcessBean;
 import jakarta.enterprise.inject.spi.ProcessBeanAttributes;
 import jakarta.enterprise.inject.spi.ProcessInjectionPoint;
+import jakarta.enterprise.inject.spi.ProcessManagedBean;
 import jakarta.enterprise.inject.spi.WithAnnotations;
 import jakarta.interceptor.Interceptor;
 import java.lang.System.Logger.Level;
@@ -30,6 +32,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -49,9 +52,12 @@ public class ConcordExtension implements Extension {
     private final Set<Type> ofApplication = ConcurrentHashMap.newKeySet();
     private final AllowedClasses allowed = new AllowedClasses();
     private final Connections connections = new Connections();
+    private final AnnotationCheck annotations = new AnnotationCheck();
 
     /** The caches that are injected as a {@link ConcordCache}, whose own operations need entries in the cluster. */
     private final Set<String> withSharedEntries = ConcurrentHashMap.newKeySet();
+
+    private volatile boolean hasOtherCopy;
 
     private record Site(Class<?> bean, Method method) {}
 
@@ -145,6 +151,13 @@ public class ConcordExtension implements Extension {
     }
 
     void noteBean(@Observes ProcessBean<?> found) {
+        annotations.add(found.getBean(), found instanceof ProcessManagedBean);
+        var type = found.getBean().getBeanClass();
+        if (found instanceof ProcessManagedBean
+                && type != Caches.class
+                && type.getName().equals(Caches.class.getName())) {
+            hasOtherCopy = true;
+        }
         if (found.getBean().getQualifiers().contains(Default.Literal.INSTANCE)) {
             Stream.of(CacheManager.class, Concord.class)
                     .filter(found.getBean().getTypes()::contains)
@@ -158,16 +171,33 @@ public class ConcordExtension implements Extension {
         addIfMissing(discovery, connections::client, Concord.class);
     }
 
+    /** @param types the last one extends the others; OpenWebBeans builds its proxy from it */
     private void addIfMissing(AfterBeanDiscovery discovery, Supplier<Object> source, Class<?>... types) {
         if (!ofApplication.contains(types[0])) {
             discovery
                     .addBean()
-                    .beanClass(Caches.class)
+                    .beanClass(types[types.length - 1])
                     .id("concord:" + types[0].getName())
                     .addTypes(types)
                     .scope(ApplicationScoped.class)
                     .createWith(context -> source.get());
         }
+    }
+
+    /** Only warns, because the application may not depend on such a place. */
+    void check(@Observes AfterDeploymentValidation validated) {
+        var warnings =
+                new TreeSet<>(annotations.warnings((bean, method) -> operations.containsKey(new Site(bean, method))));
+        operations.values().stream()
+                .flatMap(List::stream)
+                .forEach(operation -> operation.warning().ifPresent(warnings::add));
+        Stream.concat(
+                        Stream.ofNullable(Thread.currentThread().getContextClassLoader()),
+                        operations.keySet().stream().map(site -> site.bean().getClassLoader()))
+                .distinct()
+                .filter(loader -> OptionalApi.PERSISTENCE.isPresent())
+                .forEach(loader -> warnings.addAll(EclipseLinkCheck.warnings(loader)));
+        warnings.forEach(warning -> LOG.log(Level.WARNING, warning));
     }
 
     /** JTA does not report the start of a transaction. That of its request is a close estimate. */
@@ -192,7 +222,16 @@ public class ConcordExtension implements Extension {
     }
 
     void declareTypesTo(CacheManager manager) {
-        allowed.declareTo(manager);
+        try {
+            allowed.declareTo(manager);
+        } catch (IllegalArgumentException | ClassCastException e) {
+            throw hasOtherCopy
+                    ? new CacheException(
+                            "Several archives of this application contain concord-cdi, and the container confuses their beans."
+                                    + " Move the jars of Concord and cache-api from each WEB-INF/lib to lib/ of the EAR.",
+                            e)
+                    : e;
+        }
     }
 
     void atEnd(Runnable work) {

@@ -19,6 +19,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToLongBiFunction;
+import javax.cache.CacheException;
 import org.jspecify.annotations.Nullable;
 
 /** One cache as annotated methods use it. It is also the context of direct calls, which use the transaction of their thread. */
@@ -92,7 +93,8 @@ final class MethodCache extends FailurePolicy {
             this.keyAtCall = value == null || skipGet ? results.snapshotKey(key) : () -> key;
         }
 
-        void fill(@Nullable Object loaded) {
+        void fill(@Nullable Object result) {
+            var loaded = isReusable(result) ? result : null;
             if (refresh != null) {
                 refresh.store(loaded);
                 return;
@@ -125,6 +127,16 @@ final class MethodCache extends FailurePolicy {
                 changes.store(key, loaded, present -> changes.own.fillOrEvict(key, present, stamp));
             }
         }
+    }
+
+    /** Jersey closes a response when it has sent it. */
+    private boolean isReusable(@Nullable Object value) {
+        if (value == null
+                || !value.getClass().getName().equals("org.glassfish.jersey.message.internal.OutboundJaxrsResponse")) {
+            return true;
+        }
+        notStored(new CacheException("Jersey can send a Response only once; cache a method that returns its entity"));
+        return false;
     }
 
     Lookup lookUp(Object key, Type type, boolean skipGet) {
@@ -184,7 +196,7 @@ final class MethodCache extends FailurePolicy {
         }
 
         private void store(Object key, @Nullable Object value, Function<Object, CompletionStage<?>> store) {
-            if (value == null) {
+            if (value == null || !isReusable(value)) {
                 evict(key);
                 return;
             }

@@ -14,9 +14,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Future;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.cache.annotation.CacheDefaults;
@@ -32,8 +35,19 @@ import javax.cache.annotation.CacheValue;
 /** One cache annotation of one method, checked at deployment. */
 final class Operation implements CacheMethodDetails<Annotation> {
     /** From the outside in, so that a hit does not skip a change. */
-    private static final List<Class<? extends Annotation>> KINDS =
+    static final List<Class<? extends Annotation>> KINDS =
             List.of(CachePut.class, CacheRemove.class, CacheRemoveAll.class, CacheResult.class);
+
+    /** The container calls these methods without their interceptors. */
+    private static final Set<String> CALLBACKS = Set.of(
+            "jakarta.annotation.PostConstruct",
+            "jakarta.annotation.PreDestroy",
+            "jakarta.inject.Inject",
+            "jakarta.ejb.PostActivate",
+            "jakarta.ejb.PrePassivate");
+
+    private static final Pattern REACTIVE = Pattern.compile(
+            "(java.util.concurrent.Flow|org.reactivestreams|io.smallrye.mutiny|reactor.core|io.reactivex|io.helidon.common.reactive|org.eclipse.microprofile.reactive.streams)[.$].*");
 
     final Attributes attributes;
     final List<AnnotatedParameter<?>> parameters;
@@ -72,13 +86,16 @@ final class Operation implements CacheMethodDetails<Annotation> {
     /** Returns the operations of a method. An annotation of the class applies to its public methods that have none. */
     static List<Operation> of(AnnotatedType<?> bean, AnnotatedMethod<?> method) {
         var annotations = annotations(method);
-        int modifiers = method.getJavaMember().getModifiers();
-        if (annotations.isEmpty() && Modifier.isPublic(modifiers) && !Modifier.isStatic(modifiers)) {
+        if (annotations.isEmpty() && takesAnnotationsOfClass(method.getJavaMember())) {
             annotations = annotations(bean);
         }
         return annotations.stream()
                 .map(each -> new Operation(bean, method, each))
                 .toList();
+    }
+
+    static boolean takesAnnotationsOfClass(Method method) {
+        return Modifier.isPublic(method.getModifiers()) && !Modifier.isStatic(method.getModifiers());
     }
 
     static List<Annotation> annotations(Annotated place) {
@@ -104,10 +121,39 @@ final class Operation implements CacheMethodDetails<Annotation> {
                 "has a cache name of more than 255 bytes; set a shorter cacheName");
     }
 
+    /** Returns why this annotation cannot keep its promise, and the remedy. */
+    Optional<String> warning() {
+        if (!annotations(method).isEmpty()
+                && method.getAnnotations().stream()
+                        .anyMatch(
+                                each -> CALLBACKS.contains(each.annotationType().getName()))) {
+            return Optional.of(
+                    place()
+                            + " has no effect when the container calls the method. Call an annotated method of another bean from there.");
+        }
+        var type = getMethod().getReturnType();
+        boolean goesOn = Future.class.isAssignableFrom(type)
+                || CompletionStage.class.isAssignableFrom(type)
+                || REACTIVE.matcher(type.getName()).matches()
+                || Stream.of(getMethod().getParameterTypes())
+                        .map(Class::getName)
+                        .anyMatch(
+                                Set.of("jakarta.ws.rs.container.AsyncResponse", "kotlin.coroutines.Continuation")
+                                        ::contains);
+        return goesOn && !returnsStage()
+                ? Optional.of(
+                        place()
+                                + " acts when the method returns, although its work can go on, so cached values can be stale. Return a CompletionStage.")
+                : Optional.empty();
+    }
+
+    private String place() {
+        return "@" + annotation.annotationType().getSimpleName() + " of " + signature();
+    }
+
     private void require(boolean condition, String problem) {
         if (!condition) {
-            throw new DefinitionException(
-                    "@" + annotation.annotationType().getSimpleName() + " of " + signature() + " " + problem);
+            throw new DefinitionException(place() + " " + problem);
         }
     }
 
@@ -129,9 +175,17 @@ final class Operation implements CacheMethodDetails<Annotation> {
         return annotation instanceof CachePut ? Stream.of(cacheName) : Stream.empty();
     }
 
+    /** A plain {@link Future} counts, too, because {@link CachedMethods} converts it. */
     boolean returnsStage() {
-        var type = returnType instanceof ParameterizedType generic ? generic.getRawType() : returnType;
-        return type.equals(CompletionStage.class) || type.equals(CompletableFuture.class);
+        return returns(CompletionStage.class) || returns(CompletableFuture.class) || returnsPlainFuture();
+    }
+
+    boolean returnsPlainFuture() {
+        return returns(Future.class);
+    }
+
+    private boolean returns(Class<?> type) {
+        return type.equals(returnType instanceof ParameterizedType generic ? generic.getRawType() : returnType);
     }
 
     Type resultType() {

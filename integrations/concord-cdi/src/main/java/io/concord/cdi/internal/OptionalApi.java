@@ -5,6 +5,7 @@ enum OptionalApi {
     CONFIG("org.eclipse.microprofile.config.ConfigProvider"),
     HEALTH("org.eclipse.microprofile.health.HealthCheck"),
     METRICS("org.eclipse.microprofile.metrics.MetricRegistry"),
+    PERSISTENCE("jakarta.persistence.spi.PersistenceProviderResolverHolder"),
     TRANSACTIONS("jakarta.transaction.TransactionSynchronizationRegistry");
 
     private final String type;

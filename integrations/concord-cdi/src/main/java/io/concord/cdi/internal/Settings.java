@@ -1,10 +1,7 @@
 package io.concord.cdi.internal;
 
-import io.concord.settings.ClientKey;
 import io.concord.settings.ConfigVariables;
-import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.StreamSupport;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
@@ -16,27 +13,15 @@ final class Settings {
     private Settings() {}
 
     static Map<String, String> ofClient() {
-        var settings = new HashMap<String, String>();
         var config = config();
-        if (config != null) {
-            for (var name : config.getPropertyNames()) {
-                var value = name.startsWith("concord.client.") ? config.getConfigValue(name) : null;
-                if (value != null
-                        && value.getValue() != null
-                        && !ConfigVariables.override(
-                                name, value.getSourceOrdinal(), System.getenv().keySet())) {
-                    settings.put(name, value.getValue());
-                }
-            }
-            var key = ClientKey.ENDPOINTS.key();
-            Optional.ofNullable(config.getConfigValue(key).getValue())
-                    .flatMap(address -> ConfigVariables.storeOfTestInProfiles(
-                            address,
-                            StreamSupport.stream(config.getConfigSources().spliterator(), false)
-                                    .map(source -> source::getValue)))
-                    .ifPresent(store -> settings.put(key, store));
-        }
-        return settings;
+        return config == null
+                ? Map.of()
+                : ConfigVariables.clientSettings(
+                        config.getPropertyNames(),
+                        name -> config.getConfigValue(name).getValue(),
+                        name -> config.getConfigValue(name).getSourceOrdinal(),
+                        StreamSupport.stream(config.getConfigSources().spliterator(), false)
+                                .map(source -> source::getValue));
     }
 
     static boolean disableHealth() {
