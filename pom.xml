@@ -53,6 +53,7 @@
     <module>integrations/concord-spring-integration-6</module>
     <module>integrations/concord-spring-integration</module>
     <module>integrations/concord-shedlock</module>
+    <module>integrations/quarkus</module>
     <module>concord-bom</module>
   </modules>
 
@@ -137,6 +138,10 @@
     <archunit.version>1.5.0</archunit.version>
     <smallrye-config.version>3.17.2</smallrye-config.version>
     <weld.version>6.0.3.Final</weld.version>
+    <openwebbeans.version>4.0.3</openwebbeans.version>
+    <!-- The oldest supported line, and the versions that go with it. -->
+    <quarkus.version>3.33.2</quarkus.version>
+    <quarkus.hibernate-jcache.version>7.2.12.Final</quarkus.hibernate-jcache.version>
     <hamcrest.version>1.3</hamcrest.version>
     <dnsjava.version>3.6.3</dnsjava.version>
     <parsson.version>1.1.7</parsson.version>

@@ -106,6 +106,26 @@
         <artifactId>concord-spring-session</artifactId>
         <version>${project.version}</version>
       </dependency>
+      <dependency>
+        <groupId>io.concord</groupId>
+        <artifactId>concord-quarkus</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.concord</groupId>
+        <artifactId>concord-quarkus-deployment</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.concord</groupId>
+        <artifactId>concord-quarkus-hibernate</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.concord</groupId>
+        <artifactId>concord-quarkus-hibernate-deployment</artifactId>
+        <version>${project.version}</version>
+      </dependency>
     </dependencies>
   </dependencyManagement>
 

@@ -129,6 +129,20 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- Only so that the extensions are built first: QuarkusCacheIT uses their jars. -->
+    <dependency>
+      <groupId>io.concord</groupId>
+      <artifactId>concord-quarkus-hibernate-deployment</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <!-- Only so that it is built first: ReleasedTest reads its classes. -->
     <dependency>
       <groupId>io.concord</groupId>

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.spi.ToolProvider;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -44,23 +45,26 @@ public abstract class CdiContract {
 
     /** Adds the application to a {@code WEB-INF} that has the client already. */
     protected final void install(Path files) throws IOException {
-        var name = ApplicationServer.CLIENT.getFileName().toString().replace("jcache-client", "cdi");
-        Files.copy(
-                Modules.folder("concord-cdi").resolve("target").resolve(name),
-                files.resolve("lib").resolve(name));
+        install(files, "src/cdi/Catalog.java", "src/cdi/Stock.java");
         var classes = files.resolve("classes");
         Files.write(
                 Files.createDirectories(classes.resolve("META-INF")).resolve("microprofile-config.properties"),
                 List.of("concord.client.token=" + store.token(), "concord.client.caches.stock.values=local"));
-        run(
-                "javac",
+    }
+
+    /** Adds concord-cdi and the classes of these sources to a {@code WEB-INF}. */
+    public static void install(Path files, String... sources) throws IOException {
+        var name = ApplicationServer.CLIENT.getFileName().toString().replace("jcache-client", "cdi");
+        Files.copy(
+                Modules.folder("concord-cdi").resolve("target").resolve(name),
+                files.resolve("lib").resolve(name));
+        var options = Stream.of(
                 "-proc:none",
                 "-cp",
                 OtherJvm.CLASS_PATH,
                 "-d",
-                classes.toString(),
-                "src/cdi/Catalog.java",
-                "src/cdi/Stock.java");
+                files.resolve("classes").toString());
+        run("javac", Stream.concat(options, Stream.of(sources)).toArray(String[]::new));
     }
 
     /** Packs the application and its libraries, and returns the archive. */

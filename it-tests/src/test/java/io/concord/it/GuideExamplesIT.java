@@ -26,6 +26,7 @@ class GuideExamplesIT {
     /** These pages need further libraries. {@link DocumentsTest} and {@link OutsideProjectsIT} find their examples in other modules. */
     private static final Set<String> COMPILED_ELSEWHERE = Set.of(
             "docs/caches/caffeine.md",
+            "docs/caches/quarkus.md",
             "docs/caches/sessions.md",
             "docs/coordination/spring-coordination.md",
             "docs/start/testing.md");

@@ -12,7 +12,7 @@ public final class Modules {
 
     /** Returns the folder of a module, which has the name of its artifact. */
     public static Path folder(String artifact) {
-        return Stream.of("", "engine", "clients", "integrations")
+        return Stream.of("", "engine", "clients", "integrations", "integrations/quarkus")
                 .map(group -> HOME.resolve(group).resolve(artifact))
                 .filter(folder -> Files.exists(folder.resolve("pom.xml")))
                 .findFirst()

@@ -56,6 +56,9 @@ record OutsideProject(Path home, Path repository) {
                 "-Dmaven.repo.local.tail=" + Path.of(System.getProperty("user.home"), ".m2", "repository")));
         command.addAll(List.of(arguments));
         var log = home.resolveSibling("build.log");
+        // A short build ends before the optimizing compiler would pay off.
+        Files.writeString(
+                Files.createDirectories(home.resolve(".mvn")).resolve("jvm.config"), "-XX:TieredStopAtLevel=1");
         var build = new ProcessBuilder(command)
                 .directory(home.toFile())
                 .redirectErrorStream(true)
@@ -75,6 +78,7 @@ record OutsideProject(Path home, Path repository) {
     /** Fills the repository with the jars of this build, and with the poms that they contain. */
     private void install(List<String> modules) throws IOException {
         installPom(Clusters.projectHome().resolve("pom.xml"), "concord");
+        installPom(Modules.folder("quarkus").resolve("pom.xml"), "quarkus");
         for (var module : modules) {
             var jar = Modules.folder(module).resolve("target/" + module + "-" + VERSION + ".jar");
             Files.copy(jar, place(module, "jar"));

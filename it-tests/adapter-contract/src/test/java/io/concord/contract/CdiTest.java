@@ -1,6 +1,7 @@
 package io.concord.contract;
 
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.se.SeContainer;
 import javax.cache.CacheManager;
 import javax.cache.annotation.CacheDefaults;
 import javax.cache.annotation.CacheKey;
@@ -26,9 +27,13 @@ class CdiTest extends RefreshContract {
         void evict(String key) {}
     }
 
+    SeContainer container(CacheManager manager) {
+        return Containers.start(manager, Prices.class);
+    }
+
     @Override
     CacheUnderTest open(CacheManager manager) {
-        var container = Containers.start(manager, Prices.class);
+        var container = container(manager);
         var prices = container.select(Prices.class).get();
         return new Calls(key -> prices.read(key, table), prices::put, prices::evict, container::close);
     }

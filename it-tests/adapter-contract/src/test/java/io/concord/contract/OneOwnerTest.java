@@ -22,6 +22,7 @@ class OneOwnerTest {
                     "io.concord.jcache",
                     "io.concord.spring",
                     "io.concord.cdi",
+                    "io.concord.quarkus",
                     "io.concord.caffeine");
 
     @Test

@@ -19,9 +19,11 @@ public final class Warnings extends Handler implements AutoCloseable {
 
     /** Returns the warnings that name a cache. */
     public List<String> about(String cache) {
-        return lines.stream()
-                .filter(line -> line.contains("cache '" + cache + "'"))
-                .toList();
+        return containing("cache '" + cache + "'");
+    }
+
+    List<String> containing(String text) {
+        return lines.stream().filter(line -> line.contains(text)).toList();
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.concord.contract.shared;
 
 import io.concord.contract.Containers;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.se.SeContainer;
 import java.util.concurrent.TimeUnit;
 import javax.cache.CacheManager;
 import javax.cache.annotation.CacheDefaults;
@@ -34,9 +35,13 @@ class SharedCdiTest extends MethodContract {
         void evict(Object key) {}
     }
 
+    SeContainer container(CacheManager manager) {
+        return Containers.start(manager, Carts.class);
+    }
+
     @Override
     Instance open(CacheManager manager) {
-        var container = Containers.start(manager, Carts.class);
+        var container = container(manager);
         open.push(container);
         var carts = container.select(Carts.class).get();
         return new Instance(key -> carts.read(key, source), carts::put, carts::evict);

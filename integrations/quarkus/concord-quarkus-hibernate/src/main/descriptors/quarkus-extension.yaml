@@ -1,0 +1,5 @@
+artifact: "io.concord:${project.artifactId}:${project.version}"
+name: "${project.name}"
+description: "${project.description}"
+metadata:
+  unlisted: true

@@ -1,0 +1,239 @@
+package io.concord.quarkus.runtime;
+
+import io.concord.cache.internal.EngineCache;
+import io.concord.cache.internal.EngineManager;
+import io.quarkus.cache.Cache;
+import io.quarkus.cache.CacheException;
+import io.quarkus.cache.CacheInvalidate;
+import io.quarkus.cache.CacheInvalidateAll;
+import io.quarkus.cache.CacheKeyGenerator;
+import io.quarkus.cache.CacheManager;
+import io.quarkus.cache.CacheResult;
+import io.quarkus.cache.runtime.AbstractCache;
+import io.quarkus.cache.runtime.CacheInterceptor;
+import io.smallrye.mutiny.Multi;
+import io.smallrye.mutiny.TimeoutException;
+import io.smallrye.mutiny.Uni;
+import io.smallrye.mutiny.infrastructure.Infrastructure;
+import jakarta.inject.Singleton;
+import jakarta.interceptor.InvocationContext;
+import java.lang.annotation.Annotation;
+import java.lang.reflect.Method;
+import java.lang.reflect.ParameterizedType;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Carries out all cache annotations of a method. The superclass reads the annotations and computes the keys as Quarkus does. */
+@Singleton
+public class CachedMethods extends CacheInterceptor {
+    private final Map<Method, CachedMethod> methods = new ConcurrentHashMap<>();
+    private final CacheManager byName;
+    private final CallContexts thread;
+
+    CachedMethods(CacheManager byName, CallContexts thread) {
+        this.byName = byName;
+        this.thread = thread;
+    }
+
+    /** Each annotation has an interceptor, and only one of them acts. */
+    @Nullable Object intercept(InvocationContext call, Class<? extends Annotation> binding) throws Exception {
+        var method = methods.get(call.getMethod());
+        if (method == null) {
+            method = new CachedMethod(call);
+            methods.put(call.getMethod(), method);
+        }
+        if (binding != method.acting) {
+            return call.proceed();
+        }
+        try {
+            return method.invoke(call);
+        } catch (CacheException e) {
+            throw e.getCause() instanceof Exception ofMethod ? ofMethod : e;
+        }
+    }
+
+    private Cache cache(String name) {
+        return byName.getCache(name).orElseThrow();
+    }
+
+    /** @param view null if the cache has another type than Concord */
+    private record Reading(
+            CacheResult annotation, Cache cache, @Nullable EngineCache view) {}
+
+    private record Evicted(Cache cache, Optional<Object> key) {}
+
+    private final class CachedMethod {
+        private final List<CacheInvalidateAll> clears;
+        private final List<CacheInvalidate> evictions;
+        private final @Nullable Reading reading;
+        private final List<Short> keyPositions;
+        private final ReturnType returnType;
+        private final Class<? extends Annotation> acting;
+
+        CachedMethod(InvocationContext call) {
+            var method = call.getMethod();
+            var results = getInterceptionContext(call, CacheResult.class, true);
+            clears = getInterceptionContext(call, CacheInvalidateAll.class, false)
+                    .getInterceptorBindings();
+            evictions =
+                    getInterceptionContext(call, CacheInvalidate.class, true).getInterceptorBindings();
+            keyPositions = results.getCacheKeyParameterPositions();
+            returnType = determineReturnType(method.getReturnType());
+            reading = results.getInterceptorBindings().isEmpty() || Multi.class.isAssignableFrom(method.getReturnType())
+                    ? null
+                    : reading(results.getInterceptorBindings().get(0), method);
+            // An asynchronous method must evict after a reactive transaction, which Concord cannot join.
+            if (!isAsync()
+                    && !getInterceptionContext(call, Interceptors.InTransaction.class, false)
+                            .getInterceptorBindings()
+                            .isEmpty()) {
+                acting = Interceptors.InTransaction.class;
+            } else {
+                acting = !clears.isEmpty()
+                        ? CacheInvalidateAll.class
+                        : !evictions.isEmpty() ? CacheInvalidate.class : CacheResult.class;
+            }
+        }
+
+        private Reading reading(CacheResult annotation, Method method) {
+            var cache = cache(annotation.cacheName());
+            if (!(cache instanceof QuarkusCache concord)) {
+                return new Reading(annotation, cache, null);
+            }
+            var declared = method.getGenericReturnType();
+            var result = !isAsync()
+                    ? declared
+                    : declared instanceof ParameterizedType generic
+                            ? generic.getActualTypeArguments()[0]
+                            : Object.class;
+            EngineManager.of(concord.entries.getCacheManager())
+                    .declareTypes(() -> Stream.concat(Stream.of(result), Stream.of(method.getGenericParameterTypes()))
+                            .toList());
+            var view = concord.viewFor(result);
+            return new Reading(
+                    annotation,
+                    cache,
+                    annotation.lockTimeout() > 0 && !isAsync()
+                            ? view.waitingAtMost(Duration.ofMillis(annotation.lockTimeout()))
+                            : view);
+        }
+
+        private boolean isAsync() {
+            return returnType != ReturnType.NonAsync;
+        }
+
+        @Nullable Object invoke(InvocationContext call) {
+            if (acting != CacheResult.class) {
+                return result(evictAround(call));
+            }
+            return reading == null
+                    ? proceed(call)
+                    : read(
+                            reading,
+                            key(call, reading.cache(), reading.annotation().keyGenerator()),
+                            call);
+        }
+
+        private @Nullable Object result(Uni<Object> value) {
+            return isAsync()
+                    ? createAsyncResult(value, returnType)
+                    : value.await().indefinitely();
+        }
+
+        private Uni<Object> asUni(Supplier<@Nullable Object> result) {
+            return Uni.createFrom()
+                    .deferred(() -> isAsync()
+                            ? asyncInvocationResultToUni(result.get(), returnType)
+                            : Uni.createFrom().item(result.get()));
+        }
+
+        private Object key(InvocationContext call, Cache cache, Class<? extends CacheKeyGenerator> generator) {
+            return Objects.requireNonNull(
+                    getCacheKey(cache, generator, keyPositions, call.getMethod(), call.getParameters()),
+                    AbstractCache.NULL_KEYS_NOT_SUPPORTED_MSG);
+        }
+
+        private @Nullable Object read(Reading from, Object key, InvocationContext call) {
+            var view = from.view();
+            if (view != null && !isAsync() && Infrastructure.canCallerThreadBeBlocked()) {
+                return ((QuarkusCache) from.cache()).get(view, key, () -> proceed(call));
+            }
+            var method = asUni(() -> proceed(call));
+            Uni<Object> value;
+            if (view != null) {
+                value = ((QuarkusCache) from.cache()).getAsync(view, key, () -> method);
+            } else {
+                value = isAsync()
+                        ? from.cache().getAsync(key, same -> method)
+                        : from.cache().get(key, same -> proceed(call));
+            }
+            long limit = from.annotation().lockTimeout();
+            return limit > 0 ? resultWithin(Duration.ofMillis(limit), value, method) : result(value);
+        }
+
+        /** As in Quarkus, the limit of an asynchronous method also applies to the caller's own load. */
+        private @Nullable Object resultWithin(Duration limit, Uni<Object> cached, Uni<Object> method) {
+            try {
+                return isAsync()
+                        ? result(cached.ifNoItem().after(limit).recoverWithUni(method))
+                        : cached.await().atMost(limit);
+            } catch (TimeoutException e) {
+                return result(method);
+            }
+        }
+
+        /** A cancellation does not reach the method, because its write could still succeed after the last eviction. */
+        private Uni<Object> evictAround(InvocationContext call) {
+            return Uni.createFrom().context(context -> {
+                var subscriber = new Subscriber();
+                var evicted = new ArrayList<Evicted>();
+                clears.forEach(all -> evicted.add(new Evicted(cache(all.cacheName()), Optional.empty())));
+                for (var one : evictions) {
+                    var cache = cache(one.cacheName());
+                    evicted.add(new Evicted(cache, Optional.of(key(call, cache, one.keyGenerator()))));
+                }
+                var changes = new EvictingCall(thread.transaction(), isAsync());
+                var before = evicted.stream()
+                        .map(each -> changes.evict(each.cache(), each.key()))
+                        .toArray(CompletableFuture<?>[]::new);
+                return subscriber.emit(changes.during(() -> subscriber
+                        .afterWrite(CompletableFuture.allOf(before))
+                        .chain(() -> body(call, changes, evicted))
+                        .eventually(changes::end)
+                        .subscribeAsCompletionStage(context)));
+            });
+        }
+
+        /** Quarkus has no annotation for a put, so applications evict and read the same key. A concurrent load must not skip such a method. */
+        private Uni<Object> body(InvocationContext call, EvictingCall changes, List<Evicted> evicted) {
+            var from = reading;
+            if (from == null) {
+                return asUni(() -> proceed(call));
+            }
+            var key = key(call, from.cache(), from.annotation().keyGenerator());
+            boolean isPut = evicted.stream()
+                    .anyMatch(each -> each.cache().equals(from.cache())
+                            && each.key().orElse(key).equals(key));
+            return isPut && from.cache() instanceof QuarkusCache concord
+                    ? changes.put(concord, key, asUni(() -> proceed(call)))
+                    : asUni(() -> read(from, key, call));
+        }
+    }
+
+    private static @Nullable Object proceed(InvocationContext call) {
+        try {
+            return call.proceed();
+        } catch (Exception e) {
+            throw new CacheException(e);
+        }
+    }
+}

@@ -1,0 +1,119 @@
+package io.concord.quarkus.runtime;
+
+import io.concord.cache.store.Stages;
+import io.concord.jcache.ConcordCachingProvider;
+import io.concord.jcache.api.ConcordCaches;
+import io.concord.settings.ClientKey;
+import io.concord.settings.ConfigVariables;
+import io.quarkus.arc.Arc;
+import io.quarkus.cache.Cache;
+import io.quarkus.cache.CacheManager;
+import io.quarkus.cache.runtime.CacheConfig;
+import io.quarkus.cache.runtime.CacheConfig.CaffeineConfig.CaffeineCacheConfig;
+import io.quarkus.cache.runtime.CacheManagerImpl;
+import io.smallrye.config.SmallRyeConfig;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.StreamSupport;
+import org.eclipse.microprofile.config.ConfigProvider;
+
+/** The application's connection to the cluster, and its open caches. */
+public final class Caches implements AutoCloseable {
+    private static final String PRESET = "concord.client.preset";
+
+    private final SmallRyeConfig config = ConfigProvider.getConfig().unwrap(SmallRyeConfig.class);
+    private final List<QuarkusCache> open = new CopyOnWriteArrayList<>();
+    private final ConcordCaches manager;
+
+    /** @param allowedClasses patterns for the classes of shared values */
+    Caches(List<String> allowedClasses) {
+        var settings = new Properties();
+        if (!ConfigVariables.isSetOutsideOfFramework(PRESET)) {
+            settings.put(PRESET, "local");
+        }
+        settings.putAll(ConfigVariables.clientSettings(
+                config.getPropertyNames(),
+                name -> config.getConfigValue(name).getValue(),
+                name -> config.getConfigValue(name).getSourceOrdinal(),
+                StreamSupport.stream(config.getConfigSources().spliterator(), false)
+                        .map(source -> source::getValue)));
+        var filter = ClientKey.SERIAL_FILTER.key();
+        settings.put(
+                filter,
+                config.getOptionalValue(filter, String.class).orElse("") + ";" + String.join(";", allowedClasses));
+        settings.put(ConcordCaches.OWNER, "concord-quarkus");
+        config.getOptionalValue("quarkus.application.name", String.class)
+                .ifPresent(name -> settings.put(ConcordCaches.APPLICATION, name));
+        manager = new ConcordCachingProvider()
+                .getCacheManager(null, Thread.currentThread().getContextClassLoader(), settings)
+                .unwrap(ConcordCaches.class);
+    }
+
+    public static Caches ofApplication() {
+        return Arc.container().instance(Caches.class).get();
+    }
+
+    public ConcordCaches manager() {
+        return manager;
+    }
+
+    CacheManager open(Set<String> names) {
+        var caches = names.stream().collect(Collectors.toMap(name -> name, this::open));
+        // A transaction that began before its cache was ready could not fill it.
+        Stages.all(open, cache -> cache.engine.whenReadyOrLate().handle((ready, failure) -> true))
+                .toCompletableFuture()
+                .join();
+        manager.prepareForTransactions();
+        return new CacheManagerImpl(caches);
+    }
+
+    private Cache open(String name) {
+        var settings = new HashMap<String, String>();
+        setting(name, own -> own.maximumSize().stream().boxed().findAny())
+                .ifPresent(size -> settings.put("max-entries", size.toString()));
+        setting(name, CaffeineCacheConfig::expireAfterWrite)
+                .ifPresent(time -> settings.put("time-to-live", text(time)));
+        setting(name, CaffeineCacheConfig::expireAfterAccess)
+                .ifPresent(time -> settings.put("time-to-idle", text(time)));
+        if (settings.remove("max-entries", "0")) {
+            settings.put("time-to-live", text(Duration.ZERO));
+        }
+        var cache = new QuarkusCache(
+                manager,
+                name,
+                settings,
+                Arc.container().instance(CallContexts.class).get());
+        open.add(cache);
+        return cache;
+    }
+
+    /** In Caffeine, a zero turns the cache off. Concord's shortest time is a millisecond. */
+    public static String text(Duration time) {
+        return Math.max(1, time.toMillis()) + "ms";
+    }
+
+    private <T> Optional<T> setting(String name, Function<CaffeineCacheConfig, Optional<T>> setting) {
+        var caffeine = config.getConfigMapping(CacheConfig.class).caffeine();
+        return Optional.ofNullable(caffeine.cachesConfig().get(name))
+                .flatMap(setting)
+                .or(() -> setting.apply(caffeine.defaultConfig()));
+    }
+
+    boolean hasMeters(String name) {
+        return setting(name, CaffeineCacheConfig::metricsEnabled).orElse(true);
+    }
+
+    @Override
+    public void close() {
+        open.stream().map(cache -> cache.policy.flush(cache.engine)).toList().forEach(CompletableFuture::join);
+        manager.close();
+    }
+}

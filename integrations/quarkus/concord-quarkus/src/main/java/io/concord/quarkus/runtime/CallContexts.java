@@ -1,0 +1,54 @@
+package io.concord.quarkus.runtime;
+
+import io.concord.cache.internal.DatabaseSession;
+import io.concord.cache.internal.JtaTransactions;
+import io.concord.jcache.api.CacheTransaction;
+import io.concord.jcache.api.CallContext;
+import io.quarkus.arc.Arc;
+import jakarta.annotation.Priority;
+import jakarta.enterprise.context.Initialized;
+import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.inject.Instance;
+import jakarta.inject.Singleton;
+import jakarta.transaction.TransactionScoped;
+import jakarta.transaction.TransactionSynchronizationRegistry;
+import java.util.Objects;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the transaction or session of the calling thread. */
+@Singleton
+public class CallContexts implements CallContext, DatabaseSession.Source {
+    private final @Nullable TransactionSynchronizationRegistry registry;
+    private final JtaTransactions transactions;
+    private final RequestSession request;
+
+    CallContexts(Instance<TransactionSynchronizationRegistry> registries, RequestSession request) {
+        this.registry = registries.isResolvable() ? registries.get() : null;
+        this.transactions = new JtaTransactions(() -> registry);
+        this.request = request;
+    }
+
+    void noteStart(@Observes @Priority(0) @Initialized(TransactionScoped.class) Object transaction) {
+        JtaTransactions.noteStart(Objects.requireNonNull(registry));
+    }
+
+    @Override
+    public @Nullable CacheTransaction transaction() {
+        return transactions.transaction();
+    }
+
+    @Override
+    public OptionalLong oldestData() {
+        return usesRequestSession() ? request.openedNanos() : transactions.oldestData();
+    }
+
+    @Override
+    public @Nullable DatabaseSession session() {
+        return usesRequestSession() ? request.ifOpened() : null;
+    }
+
+    private boolean usesRequestSession() {
+        return transaction() == null && Arc.container().requestContext().isActive();
+    }
+}

@@ -1,0 +1,304 @@
+package io.concord.quarkus.runtime;
+
+import io.concord.cache.internal.DatabaseSession;
+import io.concord.cache.internal.DirectPut;
+import io.concord.cache.internal.EngineCache;
+import io.concord.cache.internal.EngineManager;
+import io.concord.cache.internal.FailurePolicy;
+import io.concord.cache.internal.LoadingThreads;
+import io.concord.cache.internal.PlainDirectCache;
+import io.concord.jcache.api.CacheTransaction;
+import io.concord.jcache.api.CacheTransaction.Outcome;
+import io.concord.jcache.api.CallContext;
+import io.concord.jcache.api.ConcordCache;
+import io.concord.jcache.api.ConcordCaches;
+import io.concord.jcache.api.Eviction;
+import io.concord.jcache.codec.NullValues;
+import io.concord.jcache.codec.NullValues.Null;
+import io.quarkus.cache.CaffeineCache;
+import io.quarkus.cache.runtime.AbstractCache;
+import io.smallrye.mutiny.Multi;
+import io.smallrye.mutiny.Uni;
+import io.smallrye.mutiny.infrastructure.Infrastructure;
+import java.lang.reflect.Type;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import javax.cache.configuration.MutableConfiguration;
+import org.jspecify.annotations.Nullable;
+
+/** One cache of Quarkus on Concord's engine. No method blocks an event loop. Thread-safe. */
+public final class QuarkusCache extends AbstractCache implements CaffeineCache {
+    final ConcordCache<Object, Object> entries;
+    final FailurePolicy policy;
+    final EngineCache engine;
+    private final CallContext thread;
+    private final PlainDirectCache direct;
+
+    /** Opens a cache with settings of the client, such as {@code max-entries}. The context answers for the calling thread. */
+    // Justification: unwrap takes a raw class.
+    @SuppressWarnings("unchecked")
+    public QuarkusCache(ConcordCaches manager, String name, Map<String, String> settings, CallContext thread) {
+        this.entries = EngineManager.of(manager)
+                .createCache(name, new MutableConfiguration<>(), settings)
+                .unwrap(ConcordCache.class);
+        entries.useForResults(Eviction.UNSET, true);
+        this.thread = thread;
+        this.policy =
+                new FailurePolicy(
+                        name,
+                        entries.resultMode(Optional.empty(), Optional.empty()),
+                        EngineManager.outageOf(manager),
+                        FailurePolicy.Options.usual(null)) {
+                    @Override
+                    public @Nullable CacheTransaction transaction() {
+                        return thread.transaction();
+                    }
+
+                    @Override
+                    public OptionalLong oldestData() {
+                        return thread.oldestData();
+                    }
+                };
+        this.engine = EngineCache.of(entries.results(policy));
+        this.direct = new PlainDirectCache(policy, engine);
+    }
+
+    private record Read(CallContext thread, Type resultType) implements CallContext, DatabaseSession.Source {
+        @Override
+        public @Nullable CacheTransaction transaction() {
+            return thread.transaction();
+        }
+
+        @Override
+        public OptionalLong oldestData() {
+            return thread.oldestData();
+        }
+
+        @Override
+        public @Nullable DatabaseSession session() {
+            return DatabaseSession.Source.of(thread).session();
+        }
+
+        @Override
+        public boolean isLoading() {
+            return LoadingThreads.isActive();
+        }
+    }
+
+    EngineCache viewFor(Type resultType) {
+        return engine.in(new Read(thread, resultType));
+    }
+
+    static Object toEngine(@Nullable Object value) {
+        return value == null ? Null.VALUE : value;
+    }
+
+    // Justification: in Quarkus's interface, the caller vouches for the type.
+    @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
+    private static <V> @Nullable V toApplication(Object value) {
+        return NullValues.isOne(value) ? null : (V) value;
+    }
+
+    @Override
+    public String getName() {
+        return entries.getName();
+    }
+
+    /** Reads on a thread that may block. */
+    @Nullable Object get(EngineCache view, Object key, Supplier<@Nullable Object> loader) {
+        var plain = Keys.toEngine(key);
+        var hit = direct.calls().find(plain);
+        return toApplication(hit != null ? hit : view.get(plain, () -> toEngine(LoadingThreads.during(loader::get))));
+    }
+
+    @Override
+    public <K, V> Uni<V> get(K key, Function<K, V> loader) {
+        return getAsync(key, same -> Uni.createFrom().item(loader.apply(key)));
+    }
+
+    @Override
+    public <K, V> Uni<V> getAsync(K key, Function<K, Uni<V>> loader) {
+        return getAsync(viewFor(Object.class), key, () -> loader.apply(key));
+    }
+
+    <V> Uni<V> getAsync(EngineCache view, Object key, Supplier<Uni<V>> loader) {
+        var plain = Keys.toEngine(key);
+        return Uni.createFrom().context(context -> {
+            var hit = direct.calls().find(plain);
+            if (hit != null) {
+                return Uni.createFrom().item(QuarkusCache.<V>toApplication(hit));
+            }
+            var subscriber = new Subscriber();
+            // Mutiny captures the request and the transaction here, so the loader has them on any thread.
+            var load = Uni.createFrom()
+                    .<V>deferred(() -> Objects.requireNonNull(LoadingThreads.during(loader::get)))
+                    .runSubscriptionOn(subscriber::runLoader)
+                    .map(QuarkusCache::toEngine);
+            return subscriber
+                    .read(steps -> view.getAsync(plain, () -> load.subscribeAsCompletionStage(context), steps))
+                    .map(QuarkusCache::<V>toApplication);
+        });
+    }
+
+    @Override
+    public Uni<Void> invalidate(Object key) {
+        var plain = Keys.toEngine(key);
+        return changing(view -> {
+            direct.calls().evicting(plain);
+            return view.evict(plain);
+        });
+    }
+
+    @Override
+    public Uni<Void> invalidateAll() {
+        return changing(view -> {
+            direct.calls().forgetAll();
+            return view.clear();
+        });
+    }
+
+    /** Removes all loads, because the filter can see neither the keys of other instances nor running loads. Shared puts must match it. */
+    @Override
+    public Uni<Void> invalidateIf(Predicate<Object> filter) {
+        if (!engine.hasSharedPreset()) {
+            return invalidateAll();
+        }
+        var keys = Uni.createFrom().deferred(() -> {
+            var listed = CompletableFuture.supplyAsync(this::keySet);
+            return new Subscriber().afterWrite(listed).map(done -> listed.join());
+        });
+        return keys.onItem()
+                .transformToMulti(Multi.createFrom()::iterable)
+                .filter(filter)
+                .onItem()
+                .transformToUniAndMerge(this::invalidate)
+                .onItem()
+                .ignoreAsUni()
+                .chain(() -> changing(view -> {
+                    var now = new CacheTransaction();
+                    engine.in(new CallContext.Fixed(policy, now)).evictAtEnd(null);
+                    view.evictAtEnd(null);
+                    return now.end(Outcome.COMMITTED, part -> {});
+                }));
+    }
+
+    private Uni<Void> changing(Function<EngineCache, CompletionStage<?>> change) {
+        return Uni.createFrom().deferred(() -> new Subscriber().afterWrite(change(transactionOfChange(), change)));
+    }
+
+    private @Nullable CacheTransaction transactionOfChange() {
+        var ofDatabase = thread.transaction();
+        return ofDatabase != null ? ofDatabase : EvictingCall.changesOfThread();
+    }
+
+    CompletionStage<?> change(
+            @Nullable CacheTransaction transaction, Function<EngineCache, CompletionStage<?>> change) {
+        return direct.changeAsync(new CallContext.Fixed(policy, transaction), change);
+    }
+
+    @Override
+    public Set<Object> keySet() {
+        var local = engine.localEntries();
+        var keys = new HashSet<>();
+        if (local == null) {
+            requireWorker("keySet", "invalidateIf");
+            entries.forEach(entry -> keys.add(entry.getKey()));
+        } else {
+            local.warnOnce(
+                    "lists only the keys of this instance",
+                    "other instances have further keys; use invalidateIf to evict those, too");
+            keys.addAll(local.snapshot().keySet());
+        }
+        return keys.stream().map(key -> Keys.toApplication(key, this)).collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** On an event loop, a local value counts as absent while only the cluster can tell. */
+    @Override
+    public <V> @Nullable CompletableFuture<V> getIfPresent(Object key) {
+        if (!engine.isLocal()) {
+            requireWorker("getIfPresent", "getAsync");
+        }
+        var plain = Keys.toEngine(key);
+        var value = direct.calls().find(plain);
+        if (value == null) {
+            boolean mayBlock = Infrastructure.canCallerThreadBeBlocked();
+            value = direct.calls()
+                    .get(
+                            plain,
+                            mayBlock,
+                            () -> mayBlock
+                                    ? engine.get(plain)
+                                    : engine.getAsync(plain)
+                                            .toCompletableFuture()
+                                            .getNow(null));
+        }
+        return value == null ? null : CompletableFuture.completedFuture(toApplication(value));
+    }
+
+    private void requireWorker(String method, String alternative) {
+        if (!Infrastructure.canCallerThreadBeBlocked()) {
+            throw new IllegalStateException("cache '" + getName() + "' has shared values, so " + method
+                    + " would block the event loop; call it on a worker thread, or use " + alternative);
+        }
+    }
+
+    /** An incomplete future evicts the key now. Its value then counts like a put after a miss. */
+    @Override
+    public <V> void put(Object key, CompletableFuture<V> future) {
+        var plain = Keys.toEngine(key);
+        var transaction = transactionOfChange();
+        var put = direct.calls().beginPut(plain).inTransaction(stampOfTransaction());
+        BiFunction<DirectPut, @Nullable V, CompletionStage<?>> store = (how, value) -> change(
+                transaction, view -> value == null ? view.evict(plain) : how.start(view.forDirectPuts(), plain, value));
+        boolean hasValue = future.isDone() && !future.isCompletedExceptionally();
+        var sent = store.apply(put, hasValue ? future.join() : null);
+        if (!hasValue) {
+            sent.thenApply(evicted -> put.afterMiss(engine.stamp()))
+                    .thenAcceptBothAsync(future, (late, value) -> policy.atTransactionEnd(store.apply(late, value)));
+        }
+        if (Infrastructure.canCallerThreadBeBlocked()) {
+            policy.await(sent);
+        } else {
+            policy.atTransactionEnd(sent);
+        }
+    }
+
+    OptionalLong stampOfTransaction() {
+        return thread.transaction() == null
+                ? OptionalLong.empty()
+                : OptionalLong.of(engine.stampAt(thread.oldestData().orElseThrow()));
+    }
+
+    @Override
+    public void setExpireAfterWrite(Duration duration) {
+        throw fixed("expire-after-write");
+    }
+
+    @Override
+    public void setExpireAfterAccess(Duration duration) {
+        throw fixed("expire-after-access");
+    }
+
+    @Override
+    public void setMaximumSize(long size) {
+        throw fixed("maximum-size");
+    }
+
+    private IllegalStateException fixed(String setting) {
+        return new IllegalStateException("cache '" + getName() + "' cannot change its " + setting
+                + " while it runs; set quarkus.cache.caffeine.\"" + getName() + "\"." + setting
+                + ", and restart the application");
+    }
+}

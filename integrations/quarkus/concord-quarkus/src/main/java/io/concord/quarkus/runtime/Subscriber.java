@@ -1,0 +1,77 @@
+package io.concord.quarkus.runtime;
+
+import io.smallrye.mutiny.Uni;
+import io.smallrye.mutiny.infrastructure.Infrastructure;
+import io.vertx.core.Context;
+import io.vertx.core.Vertx;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The thread and the Vert.x context that subscribe to a {@link Uni}. With Caffeine, a loader starts on that thread, and an eviction
+ * ends there. So a thread that may block waits for the cluster, and an event loop continues later.
+ */
+final class Subscriber {
+    private final Thread thread = Thread.currentThread();
+    private final @Nullable Context context = Vertx.currentContext();
+    private final boolean mayBlock = Infrastructure.canCallerThreadBeBlocked();
+
+    private boolean isCurrent() {
+        return thread.equals(Thread.currentThread()) && Objects.equals(context, Vertx.currentContext());
+    }
+
+    /** Needs no worker, because all workers may be waiting for this step. */
+    private void resume(Runnable step) {
+        if (isCurrent()) {
+            step.run();
+        } else if (context != null) {
+            context.runOnContext(now -> step.run());
+        } else {
+            CompletableFuture.runAsync(step);
+        }
+    }
+
+    /** Keeps the loader of a worker off the event loop. */
+    void runLoader(Runnable loader) {
+        if (mayBlock && context != null && !isCurrent()) {
+            context.executeBlocking(Executors.callable(loader), false);
+        } else {
+            resume(loader);
+        }
+    }
+
+    /** Starts a read with an executor for its steps. The first step follows the cluster's answer, so no thread waits here for a load. */
+    <T> Uni<T> read(Function<Executor, CompletionStage<T>> read) {
+        if (!mayBlock) {
+            return emit(read.apply(this::resume));
+        }
+        var firstStep = new CompletableFuture<Runnable>();
+        var result = read.apply(step -> {
+            if (!firstStep.complete(step)) {
+                resume(step);
+            }
+        });
+        result.whenComplete((value, failure) -> firstStep.complete(() -> {}));
+        firstStep.join().run();
+        return emit(result);
+    }
+
+    Uni<Void> afterWrite(CompletionStage<?> write) {
+        if (mayBlock) {
+            write.handle((done, failure) -> true).toCompletableFuture().join();
+        }
+        return emit(write).replaceWithVoid();
+    }
+
+    /** Emits a result in this context. A cancellation does not reach the stage. */
+    <T> Uni<T> emit(CompletionStage<T> stage) {
+        return Uni.createFrom()
+                .completionStage(stage.toCompletableFuture().copy())
+                .emitOn(this::resume);
+    }
+}

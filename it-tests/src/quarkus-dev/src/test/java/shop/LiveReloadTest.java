@@ -1,0 +1,51 @@
+package shop;
+
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.quarkus.test.QuarkusDevModeTest;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+class LiveReloadTest {
+    @RegisterExtension
+    static final QuarkusDevModeTest APPLICATION = new QuarkusDevModeTest()
+            .withApplicationRoot(jar -> jar.addClass(Greetings.class).addAsResource("application.properties"));
+
+    @Test
+    void a_live_reload_keeps_caching_and_ends_the_threads_of_the_client() throws IOException {
+        greeting();
+        for (int round = 1; round <= 3; round++) {
+            var text = "hello" + round;
+            var threads = clientThreads();
+            assertTrue(threads.size() > 0);
+
+            APPLICATION.modifySourceFile(Greetings.class, source -> source.replaceAll("hello\\d", text));
+
+            assertTrue(greeting().startsWith(text));
+            assertEquals(greeting(), greeting());
+            await().untilAsserted(() -> assertEquals(
+                    List.of(), threads.stream().filter(Thread::isAlive).toList()));
+        }
+    }
+
+    private static List<Thread> clientThreads() {
+        return Thread.getAllStackTraces().keySet().stream()
+                .filter(thread -> thread.getName().startsWith("concord-")
+                        && !String.valueOf(thread.getContextClassLoader()).contains("ServerClassLoader"))
+                .toList();
+    }
+
+    private static String greeting() throws IOException {
+        try (var answer = URI.create("http://localhost:" + System.getProperty("quarkus.http.port") + "/greeting")
+                .toURL()
+                .openStream()) {
+            return new String(answer.readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+}

@@ -1,0 +1,46 @@
+package io.concord.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.time.Duration;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The local preset, on the oldest supported version of Quarkus. */
+@Tag("wide")
+@BesideSharedCluster
+class QuarkusCacheIT extends QuarkusContract {
+    QuarkusCacheIT() {
+        super("local", "package");
+    }
+
+    @Test
+    @Order(Order.DEFAULT + 2)
+    void in_an_outage_calls_go_on_without_a_stale_value() {
+        awaitHit("read/price");
+
+        var outage = shops.store.makeUnavailable();
+        try (outage) {
+            await().until(() -> loadsOf(reader, () -> call(reader, "read/price")) == 1);
+            call(writer, "write/transactional");
+
+            assertThat(call(reader, "read/price")).isEqualTo("new");
+            assertThat(call(reader, "uni/get?v=ann")).endsWith("/ann/loop ann/loop");
+            assertThat(reader.get("q/health/ready")).contains("unavailable").doesNotContain("DOWN");
+        }
+    }
+
+    @Test
+    @Order(Order.DEFAULT + 3)
+    void the_crash_of_a_writer_after_its_commit_leaves_no_stale_value() {
+        await().atMost(WebProcess.TIMEOUT).until(() -> loadsOf(writer, () -> call(writer, "read/price")) == 0);
+        awaitHit("read/price");
+
+        assertThat(callAsync(writer, "write/crash")).failsWithin(WebProcess.TIMEOUT);
+
+        // Without an announcement, the leader would clear the cache only after a minute.
+        await().atMost(Duration.ofSeconds(20)).until(() -> call(reader, "read/price"), "new"::equals);
+    }
+}

@@ -1,0 +1,24 @@
+package io.concord.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The shared preset, on the newest supported version of Quarkus. */
+@Tag("long")
+@BesideSharedCluster
+class QuarkusSharedIT extends QuarkusContract {
+    QuarkusSharedIT() {
+        super("shared", "package", QuarkusShops.NEWEST);
+    }
+
+    @Test
+    void all_instances_read_a_put_and_a_filter_for_other_keys_spares_it() {
+        call(writer, "write/cart");
+
+        writer.get("write/cart-if?id=other");
+
+        assertThat(call(reader, "read/cart")).isEqualTo("new");
+    }
+}

@@ -1,0 +1,124 @@
+package io.concord.it.liberty;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.concord.cli.dev.layout.FreePorts;
+import io.concord.embedded.EmbeddedConcord;
+import io.concord.it.ApplicationServer;
+import io.concord.it.BesideSharedCluster;
+import io.concord.it.CdiContract;
+import io.concord.it.Clusters;
+import io.concord.it.Examples;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Runs concord-cdi on Open Liberty with EclipseLink, EJB and Fault Tolerance, and in an EAR. */
+@Tag("long")
+@BesideSharedCluster
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class EnterpriseIT {
+    private static final String API = "src/helidon/src/main/java/shop/Api.java";
+    private static final String CONFIGURATION = """
+            <server>
+              <featureManager>
+                <feature>servlet-6.1</feature>
+                <feature>restfulWS-4.0</feature>
+                <feature>persistence-3.2</feature>
+                <feature>enterpriseBeansLite-4.0</feature>
+                <feature>mpFaultTolerance-4.1</feature>
+              </featureManager>
+              <enterpriseApplication location="twice.ear"/>
+              <enterpriseApplication location="once.ear"/>
+            </server>
+            """;
+
+    private final EmbeddedConcord store = EmbeddedConcord.start();
+    private ShopServer server;
+
+    @BeforeAll
+    void start() throws IOException {
+        var variables = Map.of(
+                "CONCORD_ENDPOINTS",
+                store.endpoint(),
+                "CONCORD_TOKEN",
+                store.token(),
+                "CONCORD_CLIENT_PRESET",
+                "local");
+        server = new ShopServer(
+                Clusters.emptied("enterprise").resolve("server"),
+                new FreePorts().http(),
+                CONFIGURATION,
+                variables,
+                EnterpriseIT::install);
+        await().atMost(Clusters.START_TIMEOUT).ignoreExceptions().until(() -> get("/api/response"), "hello"::equals);
+    }
+
+    private static void install(Path files) throws IOException {
+        CdiContract.install(files, API, "src/cdi/Jobs.java");
+        Files.writeString(
+                Files.createDirectories(files.resolve("classes/META-INF")).resolve("persistence.xml"),
+                "<persistence xmlns='https://jakarta.ee/xml/ns/persistence' version='3.0'><persistence-unit name='defaults'/>"
+                        + Examples.of("docs/caches/cdi.md", "xml").get(1) + "</persistence>");
+        var applications = files.resolve("../..").normalize();
+        for (var war :
+                List.of("twice.ear/first.war", "twice.ear/second.war", "once.ear/third.war", "once.ear/fourth.war")) {
+            ApplicationServer.addClient(applications.resolve(war + "/WEB-INF"));
+            CdiContract.install(applications.resolve(war + "/WEB-INF"), API);
+        }
+        Files.move(applications.resolve("once.ear/third.war/WEB-INF/lib"), applications.resolve("once.ear/lib"));
+        Files.move(applications.resolve("once.ear/fourth.war/WEB-INF/lib"), applications.resolve("unused"));
+    }
+
+    @AfterAll
+    void stop() {
+        try (store) {
+            server.close();
+        }
+    }
+
+    private String get(String path) throws IOException, InterruptedException {
+        var answer = server.get(ShopServer.browser(), path);
+        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
+        return answer.body();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "/third", "/fourth"})
+    void a_future_of_fault_tolerance_acts_like_a_stage(String war) {
+        await().atMost(Duration.ofSeconds(40))
+                .untilAsserted(() -> assertThat(get(war + "/api/futures")).isEqualTo("[failed, old, old, new]"));
+    }
+
+    @Test
+    void an_asynchronous_method_of_ejb_is_cached_until_a_timer_evicts() throws Exception {
+        await().until(() -> get("/job").equals(get("/job")));
+        var cached = get("/job");
+
+        await().until(() -> !get("/job").equals(cached));
+    }
+
+    @Test
+    void only_the_unit_with_the_default_cache_causes_a_warning() throws IOException {
+        assertThat(server.console())
+                .containsOnlyOnce("uses EclipseLink's own cache")
+                .contains("unit 'defaults' uses");
+    }
+
+    @Test
+    void an_ear_with_two_copies_of_the_library_names_the_remedy() {
+        await().atMost(Duration.ofSeconds(40))
+                .untilAsserted(() -> assertThat(server.console()).contains("lib/ of the EAR"));
+    }
+}
