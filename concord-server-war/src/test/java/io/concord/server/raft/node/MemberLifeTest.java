@@ -9,20 +9,25 @@ import io.concord.core.format.FormatVersions;
 import io.concord.core.model.Key;
 import io.concord.core.model.Namespace;
 import io.concord.raft.storage.FakeDisk;
+import io.concord.server.config.NodeConfig;
 import io.concord.server.raft.NodeStartException;
 import io.concord.server.raft.TestNodes;
 import io.concord.server.service.RequestFailure;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletionException;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Members join, lose their disks, get votes and leave: three real nodes. Each test leaves three voters. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -65,6 +70,60 @@ class MemberLifeTest {
         promote(victim);
 
         assertThat(back.cluster().status().awaitsVote()).isFalse();
+    }
+
+    @Test
+    @Tag("long")
+    void a_follower_from_an_old_copy_of_its_disk_catches_up_and_votes_again(@TempDir Path copy) throws IOException {
+        // A new leader would hide the fault, so a busy machine must not cause an election.
+        UnaryOperator<NodeConfig> patient = config -> TestNodes.withElectionTimeout(config, Duration.ofSeconds(5));
+        try (var pool = new NodeCluster("old-copy-test", 3)) {
+            ALL.forEach(id -> pool.start(id, patient));
+            var leader = pool.leader();
+            var before = leader.cluster().status();
+            var victim = followerId(pool);
+            var data = pool.config(victim).dataDir().resolve("raft");
+            writeAndAwait(pool, victim, "copied");
+            pool.stop(victim);
+            copyFiles(data, copy);
+            pool.start(victim, patient);
+            writeAndAwait(pool, victim, "lost");
+            pool.stop(victim);
+            pool.wipe(victim);
+            copyFiles(copy, data);
+
+            var back = pool.start(victim, patient);
+
+            await().atMost(NodeCluster.TIMEOUT)
+                    .until(() -> back.cluster().status().awaitsVote());
+            await().atMost(NodeCluster.TIMEOUT).until(() -> !isVoter(leader, victim));
+            await().atMost(NodeCluster.TIMEOUT).until(() -> isVoter(leader, victim));
+            ALL.stream()
+                    .filter(id -> !id.equals(victim) && !id.equals(before.node()))
+                    .forEach(pool::stop);
+            writeAndAwait(pool, victim, "with-two-members");
+            assertThat(NodeCluster.view(back).get(Namespace.DEFAULT, new Key("lost")))
+                    .isPresent();
+            assertThat(leader.cluster().status().term()).isEqualTo(before.term());
+        }
+    }
+
+    private static void writeAndAwait(NodeCluster pool, String reader, String key) {
+        NodeCluster.put(pool.leader(), key, "v");
+        await().ignoreExceptionsInstanceOf(CompletionException.class)
+                .atMost(NodeCluster.TIMEOUT)
+                .until(() -> NodeCluster.view(pool.node(reader))
+                        .get(Namespace.DEFAULT, new Key(key))
+                        .isPresent());
+    }
+
+    private static void copyFiles(Path from, Path to) throws IOException {
+        Files.createDirectories(to);
+        try (var files = Files.list(from)) {
+            for (var file : files.toList()) {
+                Files.copy(file, to.resolve(file.getFileName()));
+            }
+        }
     }
 
     /** The nodes are still configured to found a cluster. */

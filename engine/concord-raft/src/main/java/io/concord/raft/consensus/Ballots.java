@@ -39,6 +39,9 @@ final class Ballots {
      * count as well: they were never acknowledged and only make the check stricter.
      */
     private static boolean isUpToDate(Member member, long lastIndex, long lastTerm) {
+        if (member.lostEntries().exist()) {
+            return member.lostEntries().areIn(lastIndex, lastTerm);
+        }
         var mine = member.lastTerm();
         return lastTerm > mine
                 || (lastTerm == mine && lastIndex >= member.storage().lastIndex())

@@ -252,10 +252,11 @@ public final class Consensus {
         return member.role() instanceof Candidate;
     }
 
-    /** Returns whether this member has a vote. After a replacement of its disk, the vote must be committed. */
+    /** Returns whether this member has a vote and no {@link LostEntries}. After a replacement of its disk, the vote must be committed. */
     public boolean isVoter() {
         return membership().counts(self().id(), self().incarnation())
-                && !membershipAt(commitIndex()).isVacant(self().id());
+                && !membershipAt(commitIndex()).isVacant(self().id())
+                && !member.lostEntries().exist();
     }
 
     public long commitIndex() {

@@ -89,6 +89,7 @@ final class Follower extends Role {
             // it.
             leaderCommitIndex = Math.max(leaderCommitIndex, heartbeat.commitIndex());
         }
+        member.lostEntries().check(heartbeat);
         commit(heartbeat.commitIndex());
         member.promise().renew();
         member.early(envelope.from(), new Message.HeartbeatAnswer(heartbeat.round(), verifiedIndex));

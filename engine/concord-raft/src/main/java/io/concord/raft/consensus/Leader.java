@@ -123,7 +123,7 @@ final class Leader extends Role {
         var heartbeats = new ArrayList<Envelope>();
         peers.forEach((id, peer) -> {
             if (member.levels().refusal(member.membership(), id) == null) {
-                var heartbeat = new Message.Heartbeat(0, Math.min(member.commitIndex(), peer.matchIndex()));
+                var heartbeat = new Message.Heartbeat(0, Math.min(member.commitIndex(), peer.acknowledgedIndex()));
                 heartbeats.add(member.envelope(id, member.term(), heartbeat));
             }
         });

@@ -20,6 +20,7 @@ final class Member {
     private final ClusterClock clock;
     private final FormatLevels levels;
     private final VotePromise promise;
+    private final LostEntries lostEntries = new LostEntries(this);
     private @Nullable UUID cluster;
     private HardState hardState;
     private Role role;
@@ -67,6 +68,10 @@ final class Member {
 
     VotePromise promise() {
         return promise;
+    }
+
+    LostEntries lostEntries() {
+        return lostEntries;
     }
 
     RaftStorage storage() {
@@ -231,8 +236,9 @@ final class Member {
      * vote: the others may need that entry, and no other member may have it (Raft thesis §4.2.2).
      */
     boolean mayLead() {
-        return counts(membership(), self.id(), self.incarnation())
+        var hasVote = counts(membership(), self.id(), self.incarnation())
                 || counts(memberships.at(commitIndex), self.id(), self.incarnation());
+        return hasVote && !lostEntries.exist();
     }
 
     boolean counts(Membership membership, String id, @Nullable UUID incarnation) {

@@ -44,7 +44,7 @@ public sealed interface Message {
      * Shows that the leader is alive. It also asks the question of a read round: does the receiver still follow this leader (Raft
      * thesis §6.4)?
      *
-     * @param commitIndex index up to which entries are committed and known to be in the receiver's log
+     * @param commitIndex index up to which entries are committed, and the receiver has acknowledged them
      */
     record Heartbeat(long round, long commitIndex) implements Message {}
 

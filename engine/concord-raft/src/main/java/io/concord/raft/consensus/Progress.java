@@ -19,10 +19,18 @@ final class Progress {
 
     private record Flight(long lastIndex, int bytes) {}
 
+    /**
+     * After so many refusals of an acknowledged entry in a row, the member has probably lost it. A single refusal is usually just
+     * late. A wrong guess only sends entries twice.
+     */
+    private static final int REFUSALS_OF_LOST_ENTRY = 3;
+
     private final Deque<Flight> flights = new ArrayDeque<>();
     private Mode mode = Mode.PROBE;
     private @Nullable UUID incarnation;
     private long matchIndex;
+    private long acknowledgedIndex;
+    private int refusalsOfMatch;
     private long nextIndex;
     private long flightBytes;
     private boolean probeUnanswered;
@@ -44,6 +52,11 @@ final class Progress {
 
     long matchIndex() {
         return matchIndex;
+    }
+
+    /** Returns the highest index that the member has ever acknowledged, including its {@link LostEntries}. */
+    long acknowledgedIndex() {
+        return acknowledgedIndex;
     }
 
     /** Returns the index up to which the member has the log, or will have it after the snapshot on its way. */
@@ -104,6 +117,8 @@ final class Progress {
 
     void appended(long index, long nowMillis) {
         matchIndex = Math.max(matchIndex, index);
+        acknowledgedIndex = Math.max(acknowledgedIndex, index);
+        refusalsOfMatch = 0;
         nextIndex = Math.max(nextIndex, matchIndex + 1);
         movedMillis = nowMillis;
         while (!flights.isEmpty() && flights.peek().lastIndex() <= matchIndex) {
@@ -117,6 +132,9 @@ final class Progress {
 
     /** @param retryIndex newest index at which the logs may be equal */
     void refused(long prevIndex, long retryIndex) {
+        if (mode == Mode.PROBE && prevIndex == matchIndex && ++refusalsOfMatch == REFUSALS_OF_LOST_ENTRY) {
+            matchIndex = 0;
+        }
         if (prevIndex <= matchIndex || mode == Mode.SNAPSHOT) {
             return;
         }

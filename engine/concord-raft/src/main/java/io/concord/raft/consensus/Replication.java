@@ -63,7 +63,7 @@ final class Replication {
             member.early(id, new Message.Rejected(refusal));
             return;
         }
-        var known = Math.min(member.commitIndex(), peer.matchIndex());
+        var known = Math.min(member.commitIndex(), peer.acknowledgedIndex());
         var commitIndex = member.guards(Safeguard.COMMIT_VERIFIED_ONLY) ? known : member.commitIndex();
         member.early(id, new Message.Heartbeat(round, commitIndex));
         peer.sentCommit(known);
