@@ -27,6 +27,8 @@ final class Ledger {
     private final Map<Long, Long> effectOf = new HashMap<>();
     private final Map<Long, String> leaderOf = new HashMap<>();
     private final Set<Long> refused = new HashSet<>();
+    private final Set<String> withOtherDisk = new HashSet<>();
+    private long falseAlarms;
     private final Stamps stamps = new Stamps();
     private long highestAnswered;
     private long answers;
@@ -107,6 +109,22 @@ final class Ledger {
     void readUnderLease(long index, long mustSee) {
         answered("read under a lease", index, mustSee);
         leasedReads++;
+    }
+
+    /** Reports that a member gets an empty disk, a second disk, or an old copy. */
+    void gotOtherDisk(String id) {
+        withOtherDisk.add(id);
+    }
+
+    /** Reports that a member takes its disk for an old copy. */
+    void suspectsDisk(String id) {
+        if (!withOtherDisk.contains(id)) {
+            falseAlarms++;
+        }
+    }
+
+    long falseAlarms() {
+        return falseAlarms;
     }
 
     long leasedReads() {

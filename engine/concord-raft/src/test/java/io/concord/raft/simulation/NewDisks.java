@@ -8,7 +8,7 @@ import java.util.Set;
  * Replaces disks and gives no command. Either all members lose their disks in turn, or one member gets a second process with a new
  * disk, and both of its processes come and go.
  */
-final class NewDisks {
+final class NewDisks implements DiskChanges {
     private final SimulatedCluster cluster;
     private final Trouble trouble;
     private final Random random;
@@ -21,12 +21,14 @@ final class NewDisks {
         this.random = random;
     }
 
-    void begin() {
+    @Override
+    public void begin() {
         whenAllAreReady(random.nextInt(3) == 0 ? () -> replaceInTurn(0) : this::addTwin);
     }
 
     /** Leaves the old disk, the new disk, or both. */
-    void end() {
+    @Override
+    public void end() {
         over = true;
         var retiring = random.nextInt(4);
         if (retiring < twins.size()) {
@@ -35,7 +37,8 @@ final class NewDisks {
     }
 
     /** Often splits the cluster during a replacement, so that each side has one of the two disks. */
-    void changedVoters(SimulatedMember leader) {
+    @Override
+    public void changedVoters(SimulatedMember leader) {
         if (!over && !twins.isEmpty() && random.nextBoolean()) {
             var running = twins.get(twins.get(1).isUp() ? 1 : 0);
             twins.forEach(cluster::up);

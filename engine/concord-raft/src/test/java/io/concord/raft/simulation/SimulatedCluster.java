@@ -74,6 +74,10 @@ final class SimulatedCluster {
                 .toList();
     }
 
+    List<String> ids() {
+        return world.founders();
+    }
+
     List<String> names() {
         return List.copyOf(members.keySet());
     }
@@ -107,13 +111,32 @@ final class SimulatedCluster {
 
     /** Adds a second process with the id of a member and an empty disk, and does not start it. */
     SimulatedMember addTwin(SimulatedMember of) {
-        var twin = new SimulatedMember(world, of.id(), of.id() + "-twin", newDisk());
-        members.put(twin.name(), twin);
+        var twin = addProcess(of.id());
         lost.add(of.id());
         return twin;
     }
 
-    /** Stops a process for good. */
+    /** Like {@link #addTwin}, but the process is never told to found a cluster. */
+    SimulatedMember addProcess(String id) {
+        var process = new SimulatedMember(world, id, id + "-" + members.size(), newDisk());
+        members.put(process.name(), process);
+        ledger.gotOtherDisk(id);
+        return process;
+    }
+
+    /** Includes the retired processes. */
+    List<SimulatedMember> processesOf(String id) {
+        return members.values().stream()
+                .filter(member -> member.id().equals(id))
+                .toList();
+    }
+
+    void revive(SimulatedMember process) {
+        retired.remove(process);
+        up(process);
+    }
+
+    /** Stops a process until {@link #revive}. */
     void retire(SimulatedMember process) {
         process.kill();
         retired.add(process);

@@ -180,10 +180,11 @@ final class SimulatedMember {
         disk = disk.crash(world.random());
     }
 
-    /** Replaces the disk by an empty one. */
-    void loseDisk(FakeDisk empty) {
+    /** Replaces the disk by an empty one, or by an old copy. */
+    void loseDisk(FakeDisk other) {
         stop();
-        disk = empty;
+        disk = other;
+        world.ledger().gotOtherDisk(id);
     }
 
     /** Pauses the member. Its messages wait. */
@@ -323,6 +324,9 @@ final class SimulatedMember {
         @Override
         public void notice(String text) {
             Trace.line(world.timeline().now(), name, text);
+            if (text.contains("old copy")) {
+                world.ledger().suspectsDisk(id);
+            }
         }
 
         @Override

@@ -35,7 +35,7 @@ final class Simulation {
             return new Plan(SETTINGS, storage -> storage, disk -> {}, true, 6_000, Hosts.WITHOUT_LEASES);
         }
 
-        /** Returns a plan with {@link NewDisks}, in which only the leader changes the voters. */
+        /** Returns a plan in which the leader replaces disks without a command. */
         Plan replacingAutomatically() {
             return new Plan(settings.withAutoReplace(true), flaw, diskFlaw, remembering, 2 * troubleMillis, hosts);
         }
@@ -71,8 +71,19 @@ final class Simulation {
         static final Hosts WITH_LEASES = new Hosts(FormatLevel.EIGHTH, 30, 0.95);
     }
 
-    /** The result of a schedule. */
-    record Result(long answers, long snapshotsInstalled, long voterChanges) {}
+    /** The source of new disks and of commands. */
+    enum Scenario {
+        /** {@link Trouble} empties one disk at a time, and gives commands. */
+        COMMANDS,
+        /** See {@link NewDisks}. */
+        NEW_DISKS,
+        /** See {@link ManyDisks}. */
+        MANY_DISKS,
+        MANY_DISKS_AND_COMMANDS
+    }
+
+    /** @param falseAlarms how often a member took its only disk for an old copy */
+    record Result(long answers, long snapshotsInstalled, long voterChanges, long falseAlarms) {}
 
     private static final long PEACE_MILLIS = 8_000;
 
@@ -82,18 +93,24 @@ final class Simulation {
     private final Timeline timeline;
     private final Clients clients;
     private final Trouble trouble;
-    private final NewDisks newDisks;
+    private final Scenario scenario;
+    private final DiskChanges disks;
     private long voterChanges;
 
-    private Simulation(long seed, Plan plan) {
+    private Simulation(long seed, Plan plan, Scenario scenario) {
+        this.scenario = scenario;
         this.plan = plan;
         this.random = new Random(seed);
         this.cluster = new SimulatedCluster(random, plan, this::elected, this::changedVoters);
         this.timeline = cluster.timeline();
         // Clients retry their writes only in every other schedule.
         this.clients = new Clients(cluster, random, seed % 2 == 0);
-        this.trouble = new Trouble(cluster, random, hasOperator());
-        this.newDisks = new NewDisks(cluster, trouble, random);
+        this.trouble = new Trouble(cluster, random, scenario == Scenario.COMMANDS);
+        this.disks = switch (scenario) {
+            case COMMANDS -> new DiskChanges() {};
+            case NEW_DISKS -> new NewDisks(cluster, trouble, random);
+            case MANY_DISKS, MANY_DISKS_AND_COMMANDS -> new ManyDisks(cluster, trouble, random, hasOperator());
+        };
     }
 
     /**
@@ -102,20 +119,25 @@ final class Simulation {
      * @throws AssertionError if a promise is broken
      */
     static Result run(long seed, Plan plan) {
-        return new Simulation(seed, plan).run();
+        return run(seed, plan, plan.settings().autoReplace() ? Scenario.NEW_DISKS : Scenario.COMMANDS);
+    }
+
+    static Result run(long seed, Plan plan, Scenario scenario) {
+        return new Simulation(seed, plan, scenario).run();
     }
 
     private void elected(SimulatedMember leader) {
         trouble.elected(leader);
+        disks.elected(leader);
     }
 
     private void changedVoters(SimulatedMember leader) {
         voterChanges++;
-        newDisks.changedVoters(leader);
+        disks.changedVoters(leader);
     }
 
     private boolean hasOperator() {
-        return !plan.settings().autoReplace();
+        return scenario == Scenario.COMMANDS || scenario == Scenario.MANY_DISKS_AND_COMMANDS;
     }
 
     private Result run() {
@@ -123,19 +145,21 @@ final class Simulation {
         cluster.connectAll();
         timeline.in(100, clients::act);
         timeline.in(500, trouble::cause);
-        if (!hasOperator()) {
-            newDisks.begin();
-            timeline.in(plan.troubleMillis() - 1, newDisks::end);
-        }
+        disks.begin();
+        timeline.in(plan.troubleMillis() - 1, disks::end);
         timeline.runUntil(plan.troubleMillis());
         makePeace();
         timeline.runUntil(plan.troubleMillis() + PEACE_MILLIS);
         var changesBefore = voterChanges;
         requireAgreement();
-        if (!hasOperator()) {
+        if (plan.settings().autoReplace()) {
             requireSettledVotes(changesBefore);
         }
-        return new Result(cluster.ledger().answers(), cluster.ledger().snapshotsInstalled(), voterChanges);
+        return new Result(
+                cluster.ledger().answers(),
+                cluster.ledger().snapshotsInstalled(),
+                voterChanges,
+                cluster.ledger().falseAlarms());
     }
 
     private void makePeace() {
@@ -155,7 +179,7 @@ final class Simulation {
 
     /** Promotes all members again and again, so that each one gets back a lost vote. */
     private void promoteAll() {
-        cluster.names().forEach(id -> cluster.leader().post((replica, now) -> replica.promote(id, now, outcome -> {})));
+        cluster.ids().forEach(id -> cluster.leader().post((replica, now) -> replica.promote(id, now, outcome -> {})));
         timeline.in(1_000, this::promoteAll);
     }
 

@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Runs many random schedules with faults, thousands of them in the long tests. None may break a promise. */
 @Tag("random")
@@ -37,17 +40,29 @@ class SimulationTest {
                 .isGreaterThanOrEqualTo(SCHEDULES / 5);
     }
 
-    @Test
-    void no_schedule_with_automatically_replaced_disks_breaks_a_promise() {
+    @ParameterizedTest
+    @EnumSource
+    void no_schedule_with_automatically_replaced_disks_breaks_a_promise(Simulation.Scenario scenario) {
+        var plan = Simulation.Plan.sound().replacingAutomatically();
         var schedules = Math.max(1, SCHEDULES / 4);
 
         var changes = LongStream.range(FIRST_SEED, FIRST_SEED + schedules)
                 .parallel()
-                .map(seed -> run(seed, Simulation.Plan.sound().replacingAutomatically())
-                        .voterChanges())
+                .map(seed ->
+                        check(seed, () -> Simulation.run(seed, plan, scenario)).voterChanges())
                 .sum();
 
         assertThat(changes).as("changes of the voters").isGreaterThanOrEqualTo(schedules / 2);
+    }
+
+    @Test
+    void no_schedule_with_old_copies_of_disks_breaks_a_promise() {
+        var results = LongStream.range(FIRST_SEED, FIRST_SEED + Math.max(1, SCHEDULES / 4))
+                .parallel()
+                .mapToObj(seed -> check(seed, () -> OldCopySimulation.run(seed)))
+                .toList();
+
+        assertThat(results).allMatch(result -> result.answers() > 0);
     }
 
     @Test
@@ -80,8 +95,15 @@ class SimulationTest {
     }
 
     private static Simulation.Result run(long seed, Simulation.Plan plan) {
+        return check(seed, () -> Simulation.run(seed, plan));
+    }
+
+    private static Simulation.Result check(long seed, Supplier<Simulation.Result> schedule) {
         try {
-            var result = Simulation.run(seed, plan);
+            var result = schedule.get();
+            assertThat(result.falseAlarms())
+                    .as("sound disks that were taken for old copies")
+                    .isZero();
             if (DONE.incrementAndGet() % REPORT_EVERY == 0) {
                 System.out.println("Simulation: " + DONE.get() + " schedules have kept every promise");
             }

@@ -73,7 +73,7 @@ final class Trouble {
         }
     }
 
-    private void down(SimulatedMember victim, Consumer<SimulatedMember> how) {
+    void down(SimulatedMember victim, Consumer<SimulatedMember> how) {
         if (victim.isUp()) {
             how.accept(victim);
             cluster.connectAll();
