@@ -14,7 +14,7 @@
        bundler_type="io.concord.server.raft.MemberBundler" bundler.max_size="64K" tcp_nodelay="true" sock_conn_timeout="500"
        enable_suspect_events="true" diag.enabled="false"
        thread_pool.min_threads="2" thread_pool.max_threads="50" thread_pool.keep_alive_time="30000"/>
-  <!-- How members find each other: TCPPING, dns.DNS_PING or MPING, depending on concord.cluster.discovery. -->
+  <!-- How members find each other: TCPPING, dns.DNS_PING or multicast, depending on concord.cluster.discovery. -->
   ${concord.discovery}
   <!-- Connects members that started separately because they did not find each other in time. Searches every 1.6 s. -->
   <MERGE3 min_interval="500" max_interval="1000"/>

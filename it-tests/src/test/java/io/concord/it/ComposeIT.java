@@ -166,6 +166,8 @@ class ComposeIT {
         assertThat(members.curl("n4", GREETING)).isEqualTo("hello");
         assertThat(members.status("n4").getString("role")).isEqualTo("learner");
         assertThat(members.status("n1").getInt("majority")).isEqualTo(2);
+        // The page creates a cluster of three again, so the learner must leave the lists.
+        shell.run("sed -i 's/,n4=n4:7800//' concord-cluster/n[123]/concord.env");
     }
 
     private void loseMajority() throws IOException {

@@ -44,8 +44,14 @@ final class ClusterPortRule {
                 values.problem(
                         ConfigKey.CLUSTER_DISCOVERY,
                         Discovery.Multicast.METHOD,
-                        "it works only with an address of the loopback interface, but this node has " + address
-                                + "; use dns or static, or give this node the address 127.0.0.1");
+                        "it needs the address of one network interface, but this node has " + address
+                                + "; set concord.cluster.host to such an address, or use dns or static");
+            }
+            if (multicast && self.advertised().isPresent() && !Loopback.is(address.host())) {
+                values.problem(
+                        ConfigKey.CLUSTER_DISCOVERY,
+                        Discovery.Multicast.METHOD,
+                        "it does not reach through published ports or NAT; remove concord.cluster.advertised-address, or use dns or static");
             }
         } catch (UnknownHostException e) {
             values.temporaryProblem(
@@ -55,11 +61,12 @@ final class ClusterPortRule {
         }
     }
 
-    /** Returns whether the address is a loopback address that belongs to a network interface. */
+    /** Accepts a network address that the machine lacks, because the channel reports that as a temporary problem. */
     private boolean canMulticast() throws UnknownHostException {
         try {
             return Loopback.is(address.host())
-                    && NetworkInterface.getByInetAddress(InetAddress.getByName(address.host())) != null;
+                    ? NetworkInterface.getByInetAddress(InetAddress.getByName(address.host())) != null
+                    : !address.isWildcard();
         } catch (SocketException e) {
             return false;
         }

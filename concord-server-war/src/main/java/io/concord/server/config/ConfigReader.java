@@ -90,7 +90,7 @@ public final class ConfigReader {
         var node = new NodeConfig(
                 nodeId,
                 id(ConfigKey.CLUSTER_NAME),
-                members,
+                bootstrapFile.map(file -> MemberList.markAdded(members, file)).orElse(members),
                 values.bool(ConfigKey.CLUSTER_BOOTSTRAP) || bootstrapFile.isPresent(),
                 bootstrapFile,
                 tls(nodeId, members, discovery),

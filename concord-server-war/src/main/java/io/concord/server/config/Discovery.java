@@ -62,7 +62,7 @@ public sealed interface Discovery {
         }
     }
 
-    /** Discovery by multicast on this machine, for development. */
+    /** Discovery by multicast on the local network. With a loopback address, it stays on this machine. */
     record Multicast() implements Discovery {
         static final String METHOD = "multicast";
 

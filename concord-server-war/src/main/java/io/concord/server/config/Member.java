@@ -8,8 +8,13 @@ import java.util.Optional;
  * @param id the node's id, unique in the cluster; never changes
  * @param address of its cluster port; empty if the other members find it by discovery
  * @param advertised the address that is forwarded to the cluster port, such as a container's published port; known only for this node
+ * @param addedLater whether the bootstrap file says that this member joins after the founding
  */
-public record Member(String id, Optional<HostPort> address, Optional<HostPort> advertised) {
+public record Member(String id, Optional<HostPort> address, Optional<HostPort> advertised, boolean addedLater) {
+    public Member(String id, Optional<HostPort> address, Optional<HostPort> advertised) {
+        this(id, address, advertised, false);
+    }
+
     public Member(String id, Optional<HostPort> address) {
         this(id, address, Optional.empty());
     }

@@ -1,5 +1,8 @@
 package io.concord.server.config;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -12,11 +15,13 @@ final class MemberList {
     private static final Pattern MEMBER = Pattern.compile("([^=]+)=(\\[[0-9A-Fa-f:.]+]|[^:\\[\\]]+):(\\d{1,5})");
 
     private final ConfigValues values;
+    private final Discovery discovery;
     private final boolean addressesNeeded;
 
-    private MemberList(ConfigValues values, boolean addressesNeeded) {
+    private MemberList(ConfigValues values, Discovery discovery) {
         this.values = values;
-        this.addressesNeeded = addressesNeeded;
+        this.discovery = discovery;
+        this.addressesNeeded = discovery instanceof Discovery.Listed;
     }
 
     /**
@@ -25,7 +30,22 @@ final class MemberList {
      * @param nodeId must be in the list; empty if the id was already reported as a problem
      */
     static List<Member> read(ConfigValues values, String nodeId, Discovery discovery) {
-        return new MemberList(values, discovery instanceof Discovery.Listed).read(nodeId);
+        return new MemberList(values, discovery).read(nodeId);
+    }
+
+    /** Marks the members for which {@code concord init --add} has written a line into the bootstrap file. */
+    static List<Member> markAdded(List<Member> members, Path bootstrapFile) {
+        try {
+            var lines = Files.isRegularFile(bootstrapFile) ? Files.readAllLines(bootstrapFile) : List.<String>of();
+            return members.stream()
+                    .map(member -> new Member(
+                            member.id(), member.address(), member.advertised(), lines.contains("added=" + member.id())))
+                    .toList();
+        } catch (IOException e) {
+            // The file only has to exist. Without its lines, all members found the cluster together, which is always
+            // safe.
+            return members;
+        }
     }
 
     private List<Member> read(String nodeId) {
@@ -54,7 +74,7 @@ final class MemberList {
             values.problem(
                     ConfigKey.NODE_ID, nodeId, "it must be one of the ids in " + ConfigKey.CLUSTER_MEMBERS.key());
         }
-        members.replaceAll(member -> member.id().equals(nodeId) ? OwnAddress.read(values, member) : member);
+        members.replaceAll(member -> member.id().equals(nodeId) ? OwnAddress.read(values, member, discovery) : member);
         return members;
     }
 

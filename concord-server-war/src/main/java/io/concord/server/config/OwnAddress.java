@@ -1,5 +1,10 @@
 package io.concord.server.config;
 
+import java.net.Inet4Address;
+import java.net.NetworkInterface;
+import java.net.SocketException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -19,12 +24,12 @@ final class OwnAddress {
     private OwnAddress() {}
 
     /** Returns this node's entry in the list of members, with the addresses of its settings. */
-    static Member read(ConfigValues values, Member listed) {
-        return new Member(listed.id(), listening(values, listed.address()), advertised(values));
+    static Member read(ConfigValues values, Member listed, Discovery discovery) {
+        return new Member(listed.id(), listening(values, listed.address(), discovery), advertised(values));
     }
 
     /** Returns the address; reports a problem and returns empty if no setting gives a valid host. */
-    private static Optional<HostPort> listening(ConfigValues values, Optional<HostPort> listed) {
+    private static Optional<HostPort> listening(ConfigValues values, Optional<HostPort> listed, Discovery discovery) {
         var port = values.isSet(ConfigKey.CLUSTER_PORT) || listed.isEmpty()
                 ? (int) values.number(ConfigKey.CLUSTER_PORT, 1, HostPort.PORT_MAX)
                 : listed.get().port();
@@ -34,9 +39,44 @@ final class OwnAddress {
         if (!values.isSet(ConfigKey.CLUSTER_HOST) && listed.isPresent()) {
             return Optional.of(new HostPort(listed.get().host(), port));
         }
+        if (!values.isSet(ConfigKey.CLUSTER_HOST) && discovery instanceof Discovery.Multicast) {
+            return onlyAddress(values).map(address -> new HostPort(address, port));
+        }
         var host = bracketed(
                 values.text(ConfigKey.CLUSTER_HOST, "a host name or an address of this node", OwnAddress::isHost));
         return isHost(host) ? Optional.of(new HostPort(host, port)) : Optional.empty();
+    }
+
+    /** Returns the only IPv4 address at which this machine can use multicast. It never guesses among several networks. */
+    private static Optional<String> onlyAddress(ConfigValues values) {
+        var addresses = multicastAddresses();
+        if (addresses.size() == 1) {
+            return Optional.of(addresses.get(0));
+        }
+        var key = ConfigKey.CLUSTER_DISCOVERY;
+        var advice = "; set " + ConfigKey.CLUSTER_HOST.key() + " to its address in the network of the members";
+        if (addresses.isEmpty()) {
+            values.temporaryProblem(key, values.value(key), "this machine has no IPv4 address for multicast" + advice);
+        } else {
+            values.problem(key, values.value(key), "this machine has the addresses " + addresses + advice);
+        }
+        return Optional.empty();
+    }
+
+    private static List<String> multicastAddresses() {
+        try {
+            var addresses = new ArrayList<String>();
+            for (var network : NetworkInterface.networkInterfaces().toList()) {
+                if (network.isUp() && network.supportsMulticast() && !network.isLoopback()) {
+                    network.inetAddresses()
+                            .filter(Inet4Address.class::isInstance)
+                            .forEach(address -> addresses.add(address.getHostAddress()));
+                }
+            }
+            return addresses;
+        } catch (SocketException noInterfaces) {
+            return List.of();
+        }
     }
 
     private static Optional<HostPort> advertised(ConfigValues values) {

@@ -110,11 +110,15 @@ final class MemberLink {
         var destination = destinationOf(envelope);
         if (destination != null) {
             var version = dialect.versions().at(dialect.levelFor(destination), Format.RAFT_MESSAGE);
-            protocol.getDownProtocol()
-                    .down(new BytesMessage(destination, EnvelopeCodec.encode(envelope, version))
-                            .putHeader(protocol.getId(), ConsensusHeader.INSTANCE)
-                            .setFlag(Message.Flag.NO_RELIABILITY, Message.Flag.NO_FC));
+            send(protocol, destination, EnvelopeCodec.encode(envelope, version));
         }
+    }
+
+    static void send(RAFT protocol, Address destination, byte[] envelope) {
+        protocol.getDownProtocol()
+                .down(new BytesMessage(destination, envelope)
+                        .putHeader(protocol.getId(), ConsensusHeader.INSTANCE)
+                        .setFlag(Message.Flag.NO_RELIABILITY, Message.Flag.NO_FC));
     }
 
     /** A vote goes only to the process that asked for it. Another process with the same id may lack committed entries. */

@@ -202,17 +202,26 @@ class DiscoveryTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"192.0.2.1", "127.0.0.2"})
-    void multicast_works_only_on_the_loopback_interface(String host) {
+    @ValueSource(strings = {"0.0.0.0", "127.0.0.2"})
+    void multicast_needs_the_address_of_one_interface(String host) {
         properties.put("concord.cluster.discovery", "multicast");
         assertThat(read().raft().discovery()).isEqualTo(new Discovery.Multicast());
 
         properties.put("concord.cluster.host", host);
 
         assertThat(problems())
-                .contains("concord.cluster.discovery is 'multicast'; it works only with an address of the loopback"
-                        + " interface, but this node has " + host
-                        + ":7800; use dns or static, or give this node the address 127.0.0.1");
+                .anyMatch(problem -> problem.contains("one network interface, but this node has " + host));
+    }
+
+    @Test
+    void multicast_on_a_network_needs_tls_and_no_advertised_address() {
+        properties.put("concord.cluster.discovery", "multicast");
+        properties.put("concord.cluster.host", "192.0.2.1");
+        assertThat(problems()).singleElement().asString().contains("TLS between the members is not configured");
+
+        properties.put("concord.cluster.advertised-address", "192.0.2.9:7800");
+
+        assertThat(problems()).anyMatch(problem -> problem.contains("remove concord.cluster.advertised-address"));
     }
 
     private void dns(String query) {

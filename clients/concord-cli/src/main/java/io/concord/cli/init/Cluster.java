@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -15,12 +16,17 @@ import java.util.stream.Stream;
  * The description of a cluster, which later calls of {@code init} read again.
  *
  * @param names further hosts in every certificate, such as a load balancer
+ * @param multicastName the name by which the members find each other; empty if they list their addresses
  */
-record Cluster(List<Member> members, List<Host> names, Platform platform) {
+record Cluster(List<Member> members, List<Host> names, Platform platform, Optional<String> multicastName) {
     private static final Pattern WORD = Pattern.compile("\\S+");
 
     static Cluster empty(Platform platform) {
-        return new Cluster(List.of(), List.of(), platform);
+        return new Cluster(List.of(), List.of(), platform, Optional.empty());
+    }
+
+    Cluster withMulticastName(Optional<String> name) {
+        return new Cluster(members, names, platform, name);
     }
 
     boolean isCompose() {
@@ -40,7 +46,8 @@ record Cluster(List<Member> members, List<Host> names, Platform platform) {
                             words(values, "compose").contains("true"),
                             words(values, "containers").contains("true")))
                     .withMembers(words(values, "members"))
-                    .withNames(words(values, "names"));
+                    .withNames(words(values, "names"))
+                    .withMulticastName(words(values, "multicast-name").stream().findFirst());
             if (cluster.members.isEmpty()) {
                 throw new IOException("the file lists no members");
             }
@@ -67,16 +74,17 @@ record Cluster(List<Member> members, List<Host> names, Platform platform) {
                 compose=%s
                 containers=%s
                 """.formatted(
-                        Member.FORM,
-                        members.stream().map(Member::text).collect(joining(" ")),
-                        names.stream().map(Host::name).collect(joining(" ")),
-                        isCompose(),
-                        isPublished());
+                                Member.FORM,
+                                members.stream().map(Member::text).collect(joining(" ")),
+                                names.stream().map(Host::name).collect(joining(" ")),
+                                isCompose(),
+                                isPublished())
+                + multicastName.map(name -> "multicast-name=" + name + "\n").orElse("");
     }
 
     Cluster withNames(List<String> texts) {
         var all = Stream.concat(names.stream(), texts.stream().map(Host::parse));
-        return new Cluster(members, all.distinct().toList(), platform);
+        return new Cluster(members, all.distinct().toList(), platform, multicastName);
     }
 
     /** Returns the cluster with these members at the end of its list. */
@@ -111,7 +119,7 @@ record Cluster(List<Member> members, List<Host> names, Platform platform) {
                         + " cannot reach each other. Use loopback for all members or for none");
             }
         }
-        return new Cluster(Stream.concat(members.stream(), Stream.of(added)).toList(), names, platform);
+        return new Cluster(Stream.concat(members.stream(), Stream.of(added)).toList(), names, platform, multicastName);
     }
 
     private List<Integer> portsInUse(Host host) {
@@ -130,8 +138,11 @@ record Cluster(List<Member> members, List<Host> names, Platform platform) {
                 .toList();
     }
 
-    String peerAddresses() {
-        return members.stream().map(Member::peerAddress).collect(joining(","));
+    /** Returns the value of {@code concord.cluster.members}. */
+    String memberList() {
+        return members.stream()
+                .map(member -> multicastName.isPresent() ? member.id() : member.peerAddress())
+                .collect(joining(","));
     }
 
     String endpoints() {

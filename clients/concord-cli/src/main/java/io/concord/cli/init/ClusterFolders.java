@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The directory with a folder for each member, one for clients and one for the authority. Later changes read only the
+ * The directory with a folder for each member, one for clients and one for the authority. Later changes need only the
  * authority's folder and the compose file, so the other folders may have moved to their machines.
  */
 record ClusterFolders(Path directory, Clock clock) {
@@ -98,10 +98,22 @@ record ClusterFolders(Path directory, Clock clock) {
             if (cluster.isCompose()) {
                 files.file(COMPOSE, PUBLIC, Templates.withServices(read("the compose file", COMPOSE), added));
             }
+            updateKept(files, before, new Cluster(added, cluster.names(), cluster.platform(), cluster.multicastName()));
             description(files, cluster);
             files.commit();
             return cluster;
         }
+    }
+
+    /** Tells the folders that are still here about the new members, so that none founds a cluster without asking them. */
+    private void updateKept(StagedFiles files, Cluster before, Cluster added) throws IOException {
+        for (var member : before.members()) {
+            files.edit(
+                    member.id() + "/concord.env",
+                    text -> Templates.withEntries(text, "CONCORD_CLUSTER_MEMBERS", added.memberList()));
+            files.edit(member.id() + "/founding/bootstrap", text -> Templates.withAdded(text, added.members()));
+        }
+        files.edit(PROFILE, text -> Templates.withEntries(text, "default.endpoints", added.endpoints()));
     }
 
     /** Gives every member a new key and certificate, also for these further names. Extends an authority that ends soon. */

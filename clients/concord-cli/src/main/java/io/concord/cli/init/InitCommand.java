@@ -11,6 +11,8 @@ import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -58,6 +60,11 @@ public final class InitCommand extends TerminalCommand {
             description = "The members run in containers that publish their ports on the hosts.")
     private boolean containers;
 
+    @Option(
+            names = "--multicast",
+            description = "The members find each other on their local network, without a list of addresses.")
+    private boolean multicast;
+
     @Option(names = "--image", paramLabel = "IMAGE", description = "Image for --compose (default: concord:VERSION).")
     private @Nullable String image;
 
@@ -93,6 +100,10 @@ public final class InitCommand extends TerminalCommand {
         refuseIf(containers && (add || renew), "leave out --containers: --add and --renew find it in the directory");
         refuseIf(containers && compose, "--compose is for one machine, and --containers for any hosts; choose one");
         refuseIf(add && !names.isEmpty(), "--name changes all certificates; use it with --renew instead of --add");
+        refuseIf(multicast && (add || renew), "leave out --multicast: --add and --renew find it in the directory");
+        refuseIf(
+                multicast && (compose || containers),
+                "--multicast is for machines on one network; leave it out with --compose and --containers");
         refuseIf(image != null && !compose, "--image needs --compose");
         refuseIf(
                 image != null && !image.matches("[A-Za-z0-9][A-Za-z0-9._:/@-]*"),
@@ -119,6 +130,11 @@ public final class InitCommand extends TerminalCommand {
         var cluster = Cluster.empty(Platform.of(compose, containers))
                 .withMembers(members)
                 .withNames(names);
+        if (multicast) {
+            // With a name of its own, a cluster never contacts another one on the same network.
+            cluster = cluster.withMulticastName(
+                    Optional.of("concord-" + UUID.randomUUID().toString().substring(0, 8)));
+        }
         var version = Objects.requireNonNullElse(getClass().getPackage().getImplementationVersion(), "latest");
         folders.create(cluster, Objects.requireNonNullElse(image, "concord:" + version));
         if (members.size() % 2 == 0) {

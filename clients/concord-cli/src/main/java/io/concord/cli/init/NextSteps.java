@@ -82,20 +82,21 @@ record NextSteps(Path directory, String concord) {
                 : "    " + exports() + "\n" + commands(added, id -> concord + " member add " + id);
         return """
                 Created %s in %s. A new member joins the running cluster, and never founds one.
+                The other folders in this directory now list the new members. Renew your backup of it.
 
                 1. %s
                 2. Give each new member a vote:
                 %s
-                3. Set this line in concord.env of the other members, before their next start:
+                3. If another member runs from a copy of its folder, set this line in its concord.env now. It needs no restart:
                    CONCORD_CLUSTER_MEMBERS=%s
-                4. Give the new endpoints to your applications, and set this line in %s:
+                4. Give the new endpoints to your applications, and set this line in copies of %s:
                    default.endpoints=%s
                 """.formatted(
                         ids(added, ", "),
                         directory,
                         start,
                         vote,
-                        cluster.peerAddresses(),
+                        cluster.memberList(),
                         ClusterFolders.PROFILE,
                         cluster.endpoints());
     }

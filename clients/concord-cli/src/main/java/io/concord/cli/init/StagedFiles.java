@@ -14,6 +14,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
 
 /**
  * Changes of a directory that take effect only when all files are written. The files wait in a private folder, which also keeps
@@ -42,11 +44,7 @@ final class StagedFiles implements Closeable {
 
     /** Adds a folder, which must precede its files. An existing folder keeps its mode and its other files. */
     void folder(String name, String mode) throws IOException {
-        var target = directory.resolve(name);
-        if (Files.exists(target) && !(Files.isDirectory(target) && Files.isWritable(target))) {
-            throw CommandFailure.local(
-                    target + " is not a folder that this user can write to. Run the command as its owner");
-        }
+        requireWritable(directory.resolve(name));
         Files.setPosixFilePermissions(
                 Files.createDirectory(stage.resolve(name)), PosixFilePermissions.fromString(mode));
         names.add(name);
@@ -65,6 +63,23 @@ final class StagedFiles implements Closeable {
             attributes.setPermissions(PosixFilePermissions.fromString(mode));
         }
         names.add(name);
+    }
+
+    /** Changes the text of a file if it exists. */
+    void edit(String name, UnaryOperator<String> change) throws IOException {
+        var target = directory.resolve(name);
+        if (!Files.notExists(target)) {
+            requireWritable(Objects.requireNonNull(target.getParent()));
+            Files.createDirectories(stage.resolve(name).getParent());
+            file(name, "rw-------", change.apply(Files.readString(target)));
+        }
+    }
+
+    private static void requireWritable(Path folder) {
+        if (Files.exists(folder) && !(Files.isDirectory(folder) && Files.isWritable(folder))) {
+            throw CommandFailure.local(
+                    folder + " is not a folder that this user can write to. Run the command as its owner");
+        }
     }
 
     /** Moves everything into the directory, in the order in which it was added. A new folder moves with its files. */

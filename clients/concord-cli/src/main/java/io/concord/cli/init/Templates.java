@@ -5,12 +5,15 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The texts of the files with settings. They contain no path of this machine, so the folders can be moved. */
 final class Templates {
@@ -35,11 +38,12 @@ final class Templates {
                 CONCORD_TOKENS_SECRET_FILE=/etc/concord/tokens.secret
                 """.formatted(
                         member.id(),
-                        cluster.peerAddresses(),
+                        cluster.memberList(),
                         member.host().isLoopback() ? member.host().name() : "*",
                         cluster.isCompose() ? Member.HTTPS_PORT : member.httpsPort(),
                         member.httpPort());
         return text
+                + cluster.multicastName().map(name -> multicast(name, member)).orElse("")
                 + switch (cluster.platform()) {
                     case MACHINES ->
                         "\n# Heap size. In a container, delete this setting: the heap then follows the limit of memory.\nJVM_ARGS=-Xmx1g\n";
@@ -48,6 +52,38 @@ final class Templates {
                                 + member.host().withPort(member.clusterPort()) + "\n";
                     case COMPOSE -> "";
                 };
+    }
+
+    /** A member that was given by its id alone finds its own address. */
+    private static String multicast(String clusterName, Member member) {
+        boolean hasHost = member.host().isLoopback() || !member.host().name().equalsIgnoreCase(member.id());
+        return """
+
+                # The members find each other on the local network. A machine with several addresses needs CONCORD_CLUSTER_HOST.
+                CONCORD_CLUSTER_DISCOVERY=multicast
+                CONCORD_CLUSTER_NAME=%s
+                CONCORD_CLUSTER_PORT=%s
+                """.formatted(clusterName, member.clusterPort())
+                + (hasHost ? "CONCORD_CLUSTER_HOST=" + member.host().name() + "\n" : "");
+    }
+
+    /** Extends the list in a setting, and keeps the operator's own entries. An entry is known by its text before {@code =}. */
+    static String withEntries(String text, String key, String entries) {
+        return Pattern.compile("(?m)^(" + Pattern.quote(key) + " *= *)(.*[^\\s\\\\]) *$")
+                .matcher(text)
+                .replaceAll(line -> {
+                    var byName = new LinkedHashMap<String, String>();
+                    for (var entry : (line.group(2) + "," + entries).split(",", -1)) {
+                        byName.putIfAbsent(entry.replaceFirst("=.*", "").strip(), entry);
+                    }
+                    return Matcher.quoteReplacement(line.group(1) + String.join(",", byName.values()));
+                });
+    }
+
+    /** Notes in a bootstrap file that these members are no founders. */
+    static String withAdded(String bootstrap, List<Member> added) {
+        return Stream.concat(bootstrap.lines(), added.stream().map(member -> "added=" + member.id()))
+                .collect(Collectors.joining("\n", "", "\n"));
     }
 
     /** The start script {@code concord-server} checks the time. */

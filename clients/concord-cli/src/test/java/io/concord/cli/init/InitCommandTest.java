@@ -101,6 +101,9 @@ class InitCommandTest {
             --containers n1=localhost   | the container itself
             --containers --compose n1   | choose one
             --containers --add n2       | leave out --containers
+            --multicast --add n2        | leave out --multicast
+            --multicast --compose n1    | machines on one network
+            --multicast --containers n1 | machines on one network
             --renew n1                  | renews all members
             """)
     void bad_input_is_explained_and_writes_nothing(String arguments, String message) {
@@ -230,6 +233,47 @@ class InitCommandTest {
                 .contains("ADVERTISED_ADDRESS=[fd00::2]:7900\n")
                 .doesNotContain("JVM_ARGS");
         assertThat(modes("n2/tls.key", "n2/tokens.secret")).containsOnly("rw-------");
+    }
+
+    @Test
+    void kept_folders_and_the_profile_get_the_added_members_and_keep_their_edits() throws IOException {
+        init(0, "n1=a");
+        var settings = file("n1/concord.env");
+        var edited = Files.readString(settings).replace("n1=a:7800", "n1=moved:7800,n2=early:7800") + "# edited\n";
+        Files.writeString(settings, edited);
+
+        init(0, "--add n2=b");
+        init(0, "--add n3=c");
+
+        assertThat(settings).hasContent(edited.replace("early:7800", "early:7800,n3=c:7800"));
+        assertThat(modes("n1/concord.env")).containsOnly("rw-------");
+        assertThat(file("n1/founding/bootstrap"))
+                .content()
+                .contains("\nvalid-until=")
+                .endsWith("Z\nadded=n2\nadded=n3\n");
+        assertThat(file("n2/concord.env")).content().contains("n2=b:7800,n3=c:7800\n");
+        assertThat(file("n2/founding")).isEmptyDirectory();
+        assertThat(file("client/profiles.properties"))
+                .content()
+                .contains("=https://a:9443,https://b:9443,https://c:9443\n");
+    }
+
+    @Test
+    void members_with_multicast_list_only_ids_and_share_a_name_of_their_own() throws IOException {
+        init(0, "--multicast n1");
+        init(0, "--renew");
+        init(0, "--add n2=10.0.0.2:7900");
+
+        var name = Cluster.read(file("authority/cluster.properties"))
+                .multicastName()
+                .orElseThrow();
+        var shared = List.of("MEMBERS=n1,n2\n", "DISCOVERY=multicast\n", "CLUSTER_NAME=" + name + "\n");
+        assertThat(name).matches("concord-\\w{8}");
+        assertThat(file("n1/concord.env")).content().contains(shared).doesNotContain("CLUSTER_HOST=");
+        assertThat(file("n2/concord.env"))
+                .content()
+                .contains(shared)
+                .contains("CLUSTER_HOST=10.0.0.2\n", "CLUSTER_PORT=7900\n");
     }
 
     private void createAt(Instant time) throws IOException {

@@ -29,7 +29,7 @@ final class ChannelNetwork implements MemberNetwork {
     @Override
     public Opened open(MemberSetup setup, StateMachine store) {
         var handle = new RaftHandle(channel, store);
-        return new Opened(protocol.open(setup), handle, handle.raft());
+        return new Opened(protocol.open(Founders.choose(config, setup)), handle, handle.raft());
     }
 
     @Override

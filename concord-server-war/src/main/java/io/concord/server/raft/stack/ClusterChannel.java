@@ -6,8 +6,11 @@ import io.concord.server.config.NodeConfig;
 import io.concord.server.raft.ConcordRaft;
 import io.concord.server.raft.NodeStartException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.lang.System.Logger.Level;
+import java.net.BindException;
 import java.net.InetAddress;
+import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.net.UnknownHostException;
 import java.util.List;
@@ -88,7 +91,7 @@ public final class ClusterChannel {
     private static JChannel build(NodeConfig config) throws Exception {
         var file = new StackFile(config);
         try (var stack = file.open()) {
-            var channel = ProtocolLog.channel(stack).name(config.nodeId());
+            var channel = channel(stack, file, config).name(config.nodeId());
             try {
                 // First, because the other check would blame the configuration for an address that JGroups has chosen.
                 setAddresses(channel.getProtocolStack().getTransport(), file, config);
@@ -99,6 +102,27 @@ public final class ClusterChannel {
                 channel.close();
                 throw e;
             }
+        }
+    }
+
+    private static JChannel channel(InputStream stack, StackFile file, NodeConfig config) throws Exception {
+        try {
+            return ProtocolLog.channel(stack);
+        } catch (Exception e) {
+            if (root(e) instanceof BindException
+                    && file.listensAsConfigured()
+                    && !file.listensEverywhere()
+                    && NetworkInterface.getByInetAddress(resolve(config.address())) == null) {
+                // Temporary, because a machine that is starting may not have its address yet.
+                throw new NodeStartException(
+                        "this node cannot listen for its peers at " + config.address()
+                                + ", because this machine does not have that address. If the address has changed, correct the entry of "
+                                + config.nodeId()
+                                + " in concord.cluster.members (CONCORD_CLUSTER_MEMBERS), or concord.cluster.host (CONCORD_CLUSTER_HOST) if that is set",
+                        e,
+                        true);
+            }
+            throw e;
         }
     }
 

@@ -2,8 +2,11 @@ package io.concord.server.raft.stack;
 
 import io.concord.server.config.Discovery;
 import io.concord.server.config.HostPort;
+import io.concord.server.config.Loopback;
 import io.concord.server.config.Member;
 import io.concord.server.config.NodeConfig;
+import java.io.UncheckedIOException;
+import java.net.UnknownHostException;
 import java.util.stream.Collectors;
 
 /**
@@ -60,8 +63,19 @@ final class DiscoveryElement implements Discovery.Handler<String> {
 
     @Override
     public String multicast(Discovery.Multicast multicast) {
+        if (!isOnLoopback()) {
+            return "<" + LocalNetworkPing.class.getName() + "/>";
+        }
         return "<MPING bind_addr=\"" + escaped(config.address().bareHost()) + "\" mcast_addr=\"" + GROUP
                 + "\" mcast_port=\"" + GROUP_PORT + "\" ip_ttl=\"0\"/>";
+    }
+
+    private boolean isOnLoopback() {
+        try {
+            return Loopback.is(config.address().host());
+        } catch (UnknownHostException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private static String host(HostPort address) {

@@ -44,7 +44,14 @@ final class ChildNode {
 
     /** Like the method above, with these options for the heap and the garbage collector. */
     static ChildNode start(List<String> memoryOptions, List<String> arguments, Path log) throws IOException {
-        var command = new ArrayList<>(List.of(
+        return start(List.of(), memoryOptions, arguments, log);
+    }
+
+    /** Like the method above, through a program that replaces itself by Java, such as {@code nsenter}. */
+    static ChildNode start(List<String> launcher, List<String> memoryOptions, List<String> arguments, Path log)
+            throws IOException {
+        var command = new ArrayList<>(launcher);
+        command.addAll(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
                 "-cp",

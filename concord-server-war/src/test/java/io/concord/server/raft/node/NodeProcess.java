@@ -10,6 +10,7 @@ import io.concord.raft.storage.FakeDisk;
 import io.concord.server.TestAuthority;
 import io.concord.server.TestWrites;
 import io.concord.server.certificates.ClusterTls;
+import io.concord.server.config.ConfigReader;
 import io.concord.server.config.NodeConfig;
 import io.concord.server.raft.TestNodes;
 import io.concord.server.service.Deadline;
@@ -73,15 +74,27 @@ final class NodeProcess {
         var output = new PrintStream(new FileOutputStream(FileDescriptor.out), true, StandardCharsets.UTF_8);
         // JGroups prints to System.out, which must contain only answers.
         System.setOut(System.err);
+        var node = arguments[0].contains("=")
+                ? node(configured(arguments), DiskKind.REAL)
+                : node(onLoopback(arguments), DiskKind.valueOf(arguments[3]));
+        node.start();
+        new NodeProcess(node, output).serve();
+        Runtime.getRuntime().halt(0);
+    }
+
+    /** Reads arguments that are an operator's settings, each as {@code key=value}. */
+    private static NodeConfig configured(String[] arguments) {
+        return ConfigReader.readEmbedded(Stream.of(arguments)
+                .map(argument -> argument.split("=", 2))
+                .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1])));
+    }
+
+    private static NodeConfig onLoopback(String[] arguments) {
         var ports = Stream.of(arguments[1].split(",", -1)).map(Integer::valueOf).toList();
         var tls = arguments.length > 4
                 ? Optional.of(TestAuthority.certificates(Path.of(arguments[4]), Path.of(arguments[5])))
                 : Optional.<ClusterTls>empty();
-        var config = TestNodes.config(arguments[0], ports, arguments[2], TestNodes.STACK, tls);
-        var node = node(config, DiskKind.valueOf(arguments[3]));
-        node.start();
-        new NodeProcess(node, output).serve();
-        Runtime.getRuntime().halt(0);
+        return TestNodes.config(arguments[0], ports, arguments[2], TestNodes.STACK, tls);
     }
 
     private static RaftNode node(NodeConfig config, DiskKind disk) {
@@ -123,6 +136,11 @@ final class NodeProcess {
             case "leader" ->
                 CompletableFuture.completedFuture(
                         node.cluster().status().leader().orElse(""));
+            case "members" ->
+                CompletableFuture.completedFuture(node.cluster().status().members().stream()
+                        .map(member -> member.id())
+                        .sorted()
+                        .collect(Collectors.joining(",")));
             case "role" -> CompletableFuture.completedFuture(NodeCluster.role(node));
             case "promote" ->
                 node.control().promote(command.get(1), Deadline.in(TIMEOUT)).thenApply(done -> "");

@@ -1,12 +1,15 @@
 package io.concord.server.raft.stack;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.concord.server.config.HostPort;
 import io.concord.server.raft.NodeStartException;
+import io.concord.server.raft.TestNodes;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,6 +28,18 @@ class ClusterChannelTest {
         assertThatThrownBy(() -> require("10.0.0.1", "[::1]"))
                 .isInstanceOf(NodeStartException.class)
                 .hasMessageContainingAll("[::1]:7800", "10.0.0.1", "preferIPv4Stack");
+    }
+
+    @Test
+    void an_address_that_the_machine_has_lost_is_blamed_on_its_setting() {
+        var config = TestNodes.on("203.0.113.77", TestNodes.config("n1", List.of(7800), "lost-address"));
+
+        assertThatThrownBy(() -> ClusterChannel.open(config))
+                .isInstanceOfSatisfying(
+                        NodeStartException.class,
+                        e -> assertThat(e.isTemporary()).isTrue())
+                .hasMessageContainingAll("203.0.113.77:7800", "CONCORD_CLUSTER_MEMBERS")
+                .hasMessageNotContaining("JGroups");
     }
 
     private static void require(String bound, String configured) throws UnknownHostException {
