@@ -97,6 +97,7 @@ class ImageIT {
         shell.run("podman run --detach --name member -v data:/concord/data " + MEMBER + " concord");
         podman.awaitReady("member");
         podman.run("healthcheck", "run", "member");
+        assertThat(podman.run("exec", "member", "cat", "/proc/1/maps")).contains("server.jsa");
         assertEnds("podman exec member concord get greeting --endpoint http://127.0.0.1:9080", 7, "greeting");
         podman.run("stop", "--time=120", "member");
         var list = "podman run -v data:/data " + Podman.BASE_IMAGE + " ls -lAR --full-time /data";
