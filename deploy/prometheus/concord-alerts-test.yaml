@@ -439,3 +439,23 @@ tests:
     exp_alerts:
     - exp_labels: {severity: critical, job: shop, instance: shop-1, cache: prices}
       exp_annotations: {summary: "shop-1 cannot send its evictions of the cache prices. Other instances can return stale values."}
+- name: a member founds a second cluster
+  interval: 1m
+  input_series:
+  - {series: 'concord_cluster_hash{job="concord",instance="n1"}', values: '7 NaN NaN NaN 9x10'}
+  - {series: 'concord_cluster_hash{job="concord",instance="n2"}', values: '7x14'}
+  - {series: 'concord_health_faults{job="concord",instance="n1"}', values: '0x14'}
+  - {series: 'concord_health_faults{job="concord",instance="n2"}', values: '0 1x13'}
+  alert_rule_test:
+  - {eval_time: 3m, alertname: ConcordSeveralClusters, exp_alerts: []}
+  - {eval_time: 5m, alertname: ConcordUnhealthy, exp_alerts: []}
+  - eval_time: 6m
+    alertname: ConcordSeveralClusters
+    exp_alerts:
+    - exp_labels: {severity: critical, job: concord}
+      exp_annotations: {summary: "The nodes of concord belong to different clusters, so applications can read stale data."}
+  - eval_time: 7m
+    alertname: ConcordUnhealthy
+    exp_alerts:
+    - exp_labels: {severity: warning, job: concord}
+      exp_annotations: {summary: "concord has a fault, which concord status names. Stop no member."}

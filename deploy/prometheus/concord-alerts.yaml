@@ -35,6 +35,18 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.job }}{{ with $labels.concord_cluster }} {{ . }}{{ end }} has no spare voter. If one more fails, the cluster has no majority and writes stop."
+      - alert: ConcordUnhealthy
+        expr: max by (job, concord_cluster) (concord_health_faults) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.job }}{{ with $labels.concord_cluster }} {{ . }}{{ end }} has a fault, which concord status names. Stop no member."
+      - alert: ConcordSeveralClusters
+        expr: min by (job, concord_cluster) (concord_cluster_hash) < max by (job, concord_cluster) (concord_cluster_hash)
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "The nodes of {{ $labels.job }}{{ with $labels.concord_cluster }} {{ . }}{{ end }} belong to different clusters, so applications can read stale data."
       - alert: ConcordNodeStopped
         expr: concord_node_stopped == 1
         labels: {severity: critical}

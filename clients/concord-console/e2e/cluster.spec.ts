@@ -37,7 +37,7 @@ test("the console says what is lost, keeps the draft, and recovers by itself", a
     await test.step("another member is lost", async () => {
         cluster.kill("n3");
 
-        await expect(banner).toContainText("n3 cannot be reached");
+        await expect(banner).toContainText("'n3' cannot be reached");
         await expect(() => store.put(KEY, "with two members")).toPass({ timeout: 60_000 });
         await expect(editor(page)).toHaveText("with two members");
     });

@@ -56,7 +56,7 @@ export function useHealth(enabled: boolean): Health {
         : { cluster, kind: "unknown", summary: "Not connected", lost: !!data };
 }
 
-function judge({ status, node, members, reachableVoters, majority }: Schemas["Status"]): Health {
+function judge({ status, node, faults = [], reachableVoters, majority }: Schemas["Status"]): Health {
     const effect = `Writes fail, and the page shows the data of ${node}, which may be out of date.`;
     if (status === "no-quorum") {
         const warning = `No majority: ${node} reaches ${reachableVoters} of the ${majority} voters that it needs. ${effect}`;
@@ -64,8 +64,7 @@ function judge({ status, node, members, reachableVoters, majority }: Schemas["St
     }
     if (status === "no-leader")
         return { kind: "bad", summary: "No leader", warning: `The cluster has no leader. ${effect}` };
-    const lost = members.filter((member) => !member.reachable).map((member) => member.id);
-    if (lost.length === 0) return { kind: "ok", summary: "All members are reachable" };
-    const warning = `${lost.join(" and ")} cannot be reached. The cluster has a majority, and works.`;
-    return { kind: "warn", summary: "A member is lost", warning };
+    if (faults.length === 0) return { kind: "ok", summary: "Healthy" };
+    const reasons = faults.map((fault) => `${fault.subject}: ${fault.text}.`).join(" ");
+    return { kind: "warn", summary: "Degraded", warning: `The cluster works, but is not healthy. ${reasons}` };
 }

@@ -7285,6 +7285,10 @@ components:
         status:
           type: string
           enum: [ok, no-leader, no-quorum]
+        faults:
+          description: Reasons why the cluster is not healthy. Left out if this node knows none.
+          type: array
+          items: { $ref: '#/components/schemas/Fault' }
         role: { $ref: '#/components/schemas/Role' }
         leader:
           description: Id of the leader
@@ -7380,6 +7384,25 @@ components:
         application: { type: string, description: Name or subject of the token }
         id: { type: string, description: Empty if the token has no id }
         endsAt: { type: string, format: date-time }
+    Fault:
+      description: A reason why the cluster is not healthy
+      type: object
+      additionalProperties: false
+      required: [check, subject, severity, text]
+      properties:
+        check:
+          description: Name of a check of `bin/concord doctor`. Later releases can add checks.
+          type: string
+        subject:
+          description: Id of a member, or `cluster`
+          type: string
+        severity:
+          description: With `degraded`, no member may be stopped. With `unready`, the subject cannot serve requests, either.
+          type: string
+          enum: [degraded, unready]
+        text:
+          description: What is wrong, as text for people
+          type: string
     Finding:
       description: The result of one check for one subject
       type: object

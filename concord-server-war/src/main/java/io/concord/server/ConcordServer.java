@@ -114,6 +114,9 @@ public class ConcordServer {
             }
             built.start();
             measure(built, gauges);
+            if (ShippedServer.isRunning()) {
+                built.member().onFailure(ProcessExit::forRestart);
+            }
         } catch (InvalidConfigurationException | NodeStartException | UncheckedIOException e) {
             LOG.log(Level.ERROR, e.getMessage());
             giveUp(e);
@@ -140,7 +143,7 @@ public class ConcordServer {
 
     private void giveUp(Throwable failure) {
         if (ShippedServer.isRunning()) {
-            FailedStart.exit(failure);
+            ProcessExit.afterFailedStart(failure);
         } else {
             stop();
         }

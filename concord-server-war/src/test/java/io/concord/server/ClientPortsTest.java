@@ -27,7 +27,7 @@ class ClientPortsTest {
                 assertThat(failure)
                         .hasMessageContaining("cannot listen at 127.0.0.1, port " + busy.getLocalPort())
                         .hasMessageContaining(used);
-                assertThat(FailedStart.status(failure)).isEqualTo(75);
+                assertThat(ProcessExit.status(failure)).isEqualTo(75);
             }
         }
     }

@@ -8,6 +8,7 @@ import io.concord.server.config.NodeConfig;
 import io.concord.server.http.batch.Connections;
 import io.concord.server.service.AccessControl;
 import io.concord.server.service.Cluster;
+import io.concord.server.service.ClusterHealth;
 import io.concord.server.service.ClusterStatus;
 import io.concord.server.service.DiskUse;
 import io.concord.server.service.MemberReport;
@@ -234,6 +235,19 @@ public class NodeGauges {
                 "concord_node_stopped",
                 "1 if the node has stopped itself and must be restarted",
                 node -> node.failure().isPresent() ? 1 : 0);
+        gauge(
+                cluster,
+                "concord_health_faults",
+                "Faults of the cluster that this node knows; 'concord status' names them",
+                node -> ClusterHealth.of(node).faults().size());
+        gauge(
+                cluster,
+                "concord_cluster_hash",
+                "A hash of the cluster's id, which is equal in all members; NaN until the node knows the id",
+                node -> node.status()
+                        .clusterId()
+                        .map(id -> (double) Integer.toUnsignedLong(id.hashCode()))
+                        .orElse(Double.NaN));
         NodeMetrics.ROLES.forEach(role -> gauge(
                 cluster,
                 "concord_raft_role",

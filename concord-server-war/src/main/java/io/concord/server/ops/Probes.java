@@ -1,9 +1,9 @@
 package io.concord.server.ops;
 
-import io.concord.server.config.NodeConfig;
+import io.concord.core.doctor.Fault;
 import io.concord.server.http.warmup.WarmUp;
 import io.concord.server.service.Cluster;
-import io.concord.server.service.ClusterStatus;
+import io.concord.server.service.ClusterHealth;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.LinkedHashMap;
@@ -19,7 +19,7 @@ import java.util.function.Supplier;
 @Dependent
 public class Probes {
     private final Cluster cluster;
-    private final long lagEntriesMax;
+
     private final Supplier<Optional<String>> tokensAlarm;
     private final RecentPause pause;
     private final WarmUp warmUp;
@@ -28,9 +28,9 @@ public class Probes {
     record Result(String name, boolean isUp, Map<String, Object> data) {}
 
     @Inject
-    public Probes(Cluster cluster, NodeConfig config, TokenAlarm tokensAlarm, RecentPause pause, WarmUp warmUp) {
+    public Probes(Cluster cluster, TokenAlarm tokensAlarm, RecentPause pause, WarmUp warmUp) {
         this.cluster = cluster;
-        this.lagEntriesMax = config.readyLagEntriesMax();
+
         this.tokensAlarm = tokensAlarm;
         this.pause = pause;
         this.warmUp = warmUp;
@@ -44,8 +44,9 @@ public class Probes {
     }
 
     Result ready() {
-        var status = cluster.status();
-        var reason = notReady(status);
+        var health = ClusterHealth.of(cluster);
+        var status = health.status();
+        var reason = health.unready().map(Fault::text).orElseGet(this::busy);
         var data = new LinkedHashMap<String, Object>();
         data.put("node", status.node());
         data.put("leader", status.leader().orElse("none"));
@@ -64,46 +65,8 @@ public class Probes {
         return new Result("concord-started", true, Map.of());
     }
 
-    private String notReady(ClusterStatus status) {
-        if (cluster.failure().isPresent()) {
-            return "the node has stopped itself";
-        }
-        var standstill = cluster.standstill();
-        if (standstill.isPresent()) {
-            return "this node has made no progress for " + standstill.get().toSeconds()
-                    + " s: its disk hangs, or it is restoring a large snapshot";
-        }
-        var obstacle = cluster.obstacle();
-        if (obstacle.isPresent()) {
-            return "this node cannot catch up: " + obstacle.get();
-        }
-        if (status.leader().isEmpty() && status.clusterId().isEmpty()) {
-            return status.local().role().equals("learner")
-                    ? "this node has an empty data directory and waits to hear from a leader"
-                    : "waiting for all members to create the cluster: " + status.reachableVoters() + " of "
-                            + status.members().size() + " reachable" + status.absentees();
-        }
-        if (status.leader().isEmpty()) {
-            return status.reachableVoters() < status.majority()
-                    ? "waiting for other members: " + status.reachableVoters() + " of "
-                            + status.members().size() + " reachable, " + status.majority() + " needed"
-                    : "waiting for a leader to be elected";
-        }
-        var lag = status.lag();
-        if (lag.isPresent() && lag.get() > lagEntriesMax) {
-            return "catching up: " + lag.get() + " entries behind the leader, at most " + lagEntriesMax
-                    + " are allowed";
-        }
-        if (!status.confirmed()) {
-            return "applying entries that were written before this node started";
-        }
-        if (lag.isEmpty()) {
-            return "waiting to hear from the leader how far behind this node is";
-        }
-        if (status.awaitsVote()) {
-            return "this member has a new data directory and waits for its vote; stop no other member. If this lasts, run"
-                    + " 'concord member replace " + status.node() + "'";
-        }
+    /** Returns why another node would serve better for some seconds. That is no fault. */
+    private String busy() {
         if (warmUp.delaysReadiness()) {
             return "loading the code for requests";
         }

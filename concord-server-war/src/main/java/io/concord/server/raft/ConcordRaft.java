@@ -1,5 +1,7 @@
 package io.concord.server.raft;
 
+import io.concord.core.doctor.Fault;
+import io.concord.core.doctor.NodeChecks;
 import io.concord.core.format.FormatVersions;
 import io.concord.raft.consensus.Entry;
 import io.concord.raft.consensus.Settings;
@@ -82,7 +84,22 @@ public final class ConcordRaft extends RAFT {
 
     /** Returns where the transport saw a member last; empty if the member was never seen, or not for a long time. */
     public Optional<HostPort> seenAt(String memberId) {
-        var address = opened().addressOf(memberId);
+        return placeOf(opened().addressOf(memberId));
+    }
+
+    /** Returns a fault for each other member that has two processes. */
+    public List<Fault> secondProcesses() {
+        return opened().senders().overlapping().entrySet().stream()
+                .map(member -> NodeChecks.secondProcess(
+                        member.getKey(),
+                        member.getValue().stream()
+                                .map(address ->
+                                        placeOf(address).map(HostPort::toString).orElse("an unknown address"))
+                                .toList()))
+                .toList();
+    }
+
+    private Optional<HostPort> placeOf(@Nullable Address address) {
         return address != null
                         && down_prot.down(new Event(Event.GET_PHYSICAL_ADDRESS, address)) instanceof IpAddress place
                 ? Optional.of(HostPort.of(place.getIpAddress(), place.getPort()))

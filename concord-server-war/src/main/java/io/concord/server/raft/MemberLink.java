@@ -36,6 +36,7 @@ final class MemberLink {
 
     private final Map<String, Address> addresses = new ConcurrentHashMap<>();
     private final Map<String, Candidate> candidates = new ConcurrentHashMap<>();
+    private final Senders senders = new Senders(System::nanoTime);
     private final RAFT protocol;
     private final Dialect dialect;
     private final PeerChannel peers;
@@ -59,6 +60,10 @@ final class MemberLink {
         return memberId.equals(protocol.raftId()) ? protocol.getAddress() : addresses.get(memberId);
     }
 
+    Senders senders() {
+        return senders;
+    }
+
     void onView(View view) {
         var formatLevels = new HashMap<String, Integer>();
         for (var address : view.getMembers()) {
@@ -77,6 +82,9 @@ final class MemberLink {
     }
 
     void receive(Message message) {
+        if (!message.src().equals(protocol.getAddress())) {
+            senders.heard(message.src());
+        }
         if (message.getHeader(protocol.getId()) == null) {
             peers.receive(message, member::receive);
             return;

@@ -83,8 +83,10 @@ public final class CheckupService {
                 .completeOnTimeout(
                         probe.latest(PROBE_AGE_MAX).orElse(List.of()), PROBE_WAIT_MAX.toMillis(), TimeUnit.MILLISECONDS)
                 .thenApplyAsync(
-                        probed ->
-                                SelfReport.of(cluster.status(), diagnoses.found(receivedAt, probed), traffic.counts()),
+                        probed -> SelfReport.of(
+                                ClusterHealth.of(cluster).view(),
+                                diagnoses.found(receivedAt, probed),
+                                traffic.counts()),
                         threads);
     }
 

@@ -1,6 +1,9 @@
 package io.concord.server.service;
 
+import io.concord.core.doctor.Fault;
+import io.concord.core.doctor.Thresholds;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /** The cluster as this node knows it. Answers immediately, also without a leader. */
@@ -33,4 +36,14 @@ public interface Cluster {
 
     /** Returns a problem that an operator must look at although the node keeps running; empty if there is none. */
     Optional<String> alarm();
+
+    /** Returns how far this node may be behind while it is ready. */
+    default long readyLagEntriesMax() {
+        return Thresholds.LAG_ENTRIES_PROBLEM;
+    }
+
+    /** Returns the faults that other voters have reported, and the members that have two processes. */
+    default List<Fault> faultsOfOthers() {
+        return List.of();
+    }
 }

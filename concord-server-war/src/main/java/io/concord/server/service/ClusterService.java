@@ -25,12 +25,12 @@ public final class ClusterService {
     /**
      * Returns the cluster as this node sees it. One permission of any kind is enough, because clients look for the leader here.
      */
-    public ClusterStatus status(Caller caller) {
+    public ClusterHealth health(Caller caller) {
         var rules = log.localView().rules();
         if (!access.allowsAnything(caller, rules)) {
             access.require(caller, rules, List.of(Permission.anything(Verb.READ)));
         }
-        return cluster.status();
+        return ClusterHealth.of(cluster);
     }
 
     /** Returns whether the caller may see how many entries the store holds. */

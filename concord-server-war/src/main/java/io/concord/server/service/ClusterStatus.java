@@ -1,8 +1,11 @@
 package io.concord.server.service;
 
+import io.concord.core.doctor.Fault;
+import io.concord.core.doctor.MemberFacts;
+import io.concord.core.doctor.MemberFacts.ClusterView;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /**
  * The cluster as this node sees it. Figures about other members are from their latest reports.
@@ -52,13 +55,41 @@ public record ClusterStatus(
 
     /** Returns the end of a message that names the members whose votes are lacking; an empty string if there are none. */
     public String absentees() {
-        return named("missing", member -> !member.reachable())
-                + named("without a vote", member -> member.reachable() && !member.voter());
+        return MemberFacts.Member.absentees(membersForChecks());
     }
 
-    private String named(String label, Predicate<MemberStatus> which) {
-        var ids = members.stream().filter(which).map(MemberStatus::id).toList();
-        return ids.isEmpty() ? "" : "; " + label + ": " + String.join(", ", ids);
+    /** Returns the facts for the checks of health. */
+    ClusterView view(List<Fault> faults) {
+        var address = members.stream()
+                .filter(member -> member.id().equals(node))
+                .map(MemberStatus::address)
+                .findAny();
+        return new ClusterView(
+                node,
+                local.version(),
+                Duration.ofMillis(local.uptimeMillis()),
+                leader,
+                term,
+                majority,
+                reachableVoters(),
+                local.memoryBytes(),
+                memoryBytesMax,
+                membersForChecks(),
+                clusterId,
+                address.orElse(""),
+                faults);
+    }
+
+    private List<MemberFacts.Member> membersForChecks() {
+        return members.stream()
+                .map(member -> new MemberFacts.Member(
+                        member.id(),
+                        member.voter(),
+                        member.awaitsVote(),
+                        member.reachable(),
+                        member.lagEntries(),
+                        member.report().filter(report -> member.reachable()).map(MemberReport::version)))
+                .toList();
     }
 
     /** Returns how many committed entries this node has yet to apply; empty if that is unknown. */

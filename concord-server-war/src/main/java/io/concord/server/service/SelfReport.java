@@ -22,10 +22,10 @@ public record SelfReport(
         peers = List.copyOf(peers);
     }
 
-    static SelfReport of(ClusterStatus status, NodeDiagnosis found, Traffic.Counts requests) {
+    static SelfReport of(MemberFacts.ClusterView view, NodeDiagnosis found, Traffic.Counts requests) {
         return new SelfReport(
                 found.receivedAt(),
-                clusterView(status),
+                view,
                 condition(found),
                 found.peers().stream().map(SelfReport::peer).toList(),
                 requests);
@@ -34,30 +34,6 @@ public record SelfReport(
     /** Returns the facts for the checks. */
     MemberFacts facts(MemberFacts.Clocks clocks) {
         return new MemberFacts(Optional.empty(), clocks, clusterView, condition, peers);
-    }
-
-    private static MemberFacts.ClusterView clusterView(ClusterStatus status) {
-        return new MemberFacts.ClusterView(
-                status.node(),
-                status.local().version(),
-                Duration.ofMillis(status.local().uptimeMillis()),
-                status.leader(),
-                status.term(),
-                status.majority(),
-                status.reachableVoters(),
-                status.local().memoryBytes(),
-                status.memoryBytesMax(),
-                status.members().stream().map(SelfReport::member).toList());
-    }
-
-    private static MemberFacts.Member member(MemberStatus member) {
-        return new MemberFacts.Member(
-                member.id(),
-                member.voter(),
-                member.awaitsVote(),
-                member.reachable(),
-                member.lagEntries(),
-                member.report().filter(report -> member.reachable()).map(MemberReport::version));
     }
 
     private static MemberFacts.Condition condition(NodeDiagnosis found) {

@@ -103,4 +103,9 @@ public final class FakeCluster implements Cluster {
     public Optional<String> alarm() {
         return Optional.ofNullable(alarm);
     }
+
+    @Override
+    public long readyLagEntriesMax() {
+        return 10;
+    }
 }

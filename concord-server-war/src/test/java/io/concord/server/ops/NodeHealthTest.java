@@ -2,27 +2,13 @@ package io.concord.server.ops;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.concord.server.audit.AuditSettings;
-import io.concord.server.config.AccessSettings;
-import io.concord.server.config.ConsoleSettings;
-import io.concord.server.config.Discovery;
-import io.concord.server.config.HttpsSettings;
-import io.concord.server.config.IdentityLimits;
-import io.concord.server.config.LimitSettings;
-import io.concord.server.config.Member;
-import io.concord.server.config.NodeConfig;
-import io.concord.server.config.RaftSettings;
-import io.concord.server.config.ReadBarrier;
 import io.concord.server.http.callers.WarmUpToken;
 import io.concord.server.http.warmup.OwnPort;
 import io.concord.server.http.warmup.WarmUp;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.eclipse.microprofile.health.HealthCheckResponse;
 import org.eclipse.microprofile.health.HealthCheckResponse.Status;
 import org.eclipse.microprofile.health.HealthCheckResponseBuilder;
@@ -32,14 +18,12 @@ import org.junit.jupiter.api.Test;
 
 /** Results of the health probes for a node in trouble. */
 class NodeHealthTest {
-    private static final long LAG_ENTRIES_MAX = 10;
 
     private final FakeCluster cluster = new FakeCluster();
     private Optional<String> tokensAlarm = Optional.empty();
     private Optional<String> pause = Optional.empty();
     private final WarmUp warmUp = new WarmUp(Duration.ofHours(1));
-    private final NodeHealth health =
-            new NodeHealth(new Probes(cluster, config(), () -> tokensAlarm, () -> pause, warmUp));
+    private final NodeHealth health = new NodeHealth(new Probes(cluster, () -> tokensAlarm, () -> pause, warmUp));
 
     @BeforeAll
     static void answerInPlaceOfTheContainer() {
@@ -128,7 +112,7 @@ class NodeHealthTest {
 
     @Test
     void a_node_too_far_behind_is_live_but_not_ready() {
-        cluster.fallBehind(LAG_ENTRIES_MAX + 1);
+        cluster.fallBehind(cluster.readyLagEntriesMax() + 1);
 
         assertThat(health.live().call().getStatus()).isEqualTo(Status.UP);
         assertThat(health.ready().call().getStatus()).isEqualTo(Status.DOWN);
@@ -157,38 +141,6 @@ class NodeHealthTest {
 
     private Map<String, Object> ready() {
         return health.ready().call().getData().orElseThrow();
-    }
-
-    private static NodeConfig config() {
-        return new NodeConfig(
-                "n1",
-                "concord",
-                List.of(new Member("n1", "localhost", 7800)),
-                true,
-                Optional.empty(),
-                Optional.empty(),
-                HttpsSettings.DEFAULT,
-                Path.of("data"),
-                AccessSettings.STANDARD,
-                new LimitSettings(1, 1, 1, 1, 1, 60, 0),
-                1,
-                1,
-                Duration.ofSeconds(5),
-                Duration.ofSeconds(10),
-                Duration.ofSeconds(60),
-                Duration.ZERO,
-                new RaftSettings(
-                        Path.of("stack.xml"),
-                        new Discovery.Listed(),
-                        Duration.ofSeconds(1),
-                        Duration.ofSeconds(2),
-                        1,
-                        ReadBarrier.READ_INDEX,
-                        true),
-                LAG_ENTRIES_MAX,
-                IdentityLimits.NONE,
-                new AuditSettings(Path.of("audit.jsonl"), 1, Duration.ofDays(1), 1, true, Set.of()),
-                ConsoleSettings.STANDARD);
     }
 
     private static final class PlainBuilder extends HealthCheckResponseBuilder {

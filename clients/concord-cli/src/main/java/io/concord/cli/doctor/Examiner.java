@@ -3,6 +3,7 @@ package io.concord.cli.doctor;
 import io.concord.cli.console.CommandFailure;
 import io.concord.cli.members.StatusView;
 import io.concord.cli.remote.RemoteCluster;
+import io.concord.core.doctor.MemberFacts.ClusterView;
 import io.concord.core.doctor.StoreFacts;
 import io.concord.core.protocol.Routes;
 import io.concord.transport.Request;
@@ -36,7 +37,7 @@ record Examiner(RemoteCluster cluster, Clock clock) {
             for (var answer : answers) {
                 answer.facts()
                         .handle((facts, failure) -> failure == null
-                                ? members.putIfAbsent(facts.member().id(), facts)
+                                ? members.putIfAbsent(processOf(facts.member().clusterView()), facts)
                                 : silent.add(silent(answer.endpoint(), failure)))
                         .join();
             }
@@ -45,6 +46,11 @@ record Examiner(RemoteCluster cluster, Clock clock) {
         } finally {
             threads.shutdownNow();
         }
+    }
+
+    /** Several endpoints can lead to one process, and several processes can have one id. */
+    private static String processOf(ClusterView view) {
+        return view.id() + " " + view.address() + " " + view.clusterId();
     }
 
     /** Prefers the leader's facts, because another member may be behind. */

@@ -9,10 +9,8 @@ import io.concord.core.doctor.Measure;
 import io.concord.core.doctor.MemberFacts;
 import io.concord.core.doctor.MemberFacts.Certificate;
 import io.concord.core.doctor.MemberFacts.Clocks;
-import io.concord.core.doctor.MemberFacts.ClusterView;
 import io.concord.core.doctor.MemberFacts.Condition;
 import io.concord.core.doctor.MemberFacts.Disk;
-import io.concord.core.doctor.MemberFacts.Member;
 import io.concord.core.doctor.MemberFacts.Peer;
 import io.concord.core.doctor.MemberFacts.Sync;
 import io.concord.core.doctor.StoreFacts;
@@ -47,7 +45,7 @@ final class FactsJson {
             var member = new MemberFacts(
                     Optional.of(endpoint),
                     Clocks.of(asked, elapsedMillis, instant(diagnosis, "receivedAt"), instant(diagnosis, "answeredAt")),
-                    clusterView(status),
+                    status.forChecks(),
                     condition(diagnosis),
                     diagnosis.getJsonArray("peers").getValuesAs(FactsJson::peer));
             return new Facts(
@@ -55,29 +53,6 @@ final class FactsJson {
         } catch (NullPointerException | ClassCastException | IllegalArgumentException | DateTimeException e) {
             throw CommandFailure.local(endpoint + " did not answer in the format of this Concord version", e);
         }
-    }
-
-    private static ClusterView clusterView(StatusView status) {
-        var body = status.body();
-        return new ClusterView(
-                status.node(),
-                body.getString("version"),
-                millis(body, "uptimeMillis"),
-                status.leader(),
-                number(body, "term"),
-                number(body, "majority"),
-                number(body, "reachableVoters"),
-                number(body, "memoryBytes"),
-                number(body, "memoryBytesMax"),
-                status.members().stream()
-                        .map(one -> new Member(
-                                one.id(),
-                                one.voter(),
-                                one.awaitsVote(),
-                                one.reachable(),
-                                one.lagEntries(),
-                                one.version()))
-                        .toList());
     }
 
     private static Condition condition(JsonObject body) {

@@ -4,19 +4,23 @@ import io.concord.cli.console.ExitCodes;
 import io.concord.cli.console.JsonValues;
 import io.concord.cli.console.Table;
 import io.concord.cli.remote.RemoteCommand;
+import io.concord.core.model.Escaped;
 import picocli.CommandLine.Command;
 
 @Command(
         name = "status",
-        description = "Shows leader, revision, sizes and members, as one node sees them.",
+        description =
+                "Shows leader, revision, sizes and members, as one node sees them, and checks the health at all endpoints.",
         exitCodeList = {
-            "0:the cluster has a leader, and all voters are reachable",
-            "3:the cluster has no leader, a voter is unreachable, or a member with a new disk waits for its vote"
+            "0:the cluster is healthy",
+            "3:the cluster has a fault, such as no leader or an unreachable voter"
         })
 public final class StatusCommand extends RemoteCommand {
     @Override
     public Integer call() {
-        var status = StatusView.any(access().cluster());
+        var remote = access().cluster();
+        var status = StatusView.any(remote);
+        var problems = StatusView.health(status.withOthers(remote, this::warn)).problems();
         if (isJson()) {
             print(status.body());
         } else {
@@ -24,7 +28,7 @@ public final class StatusCommand extends RemoteCommand {
                     "CLUSTER", "STATUS", "LEADER", "TERM", "REVISION", "ENTRIES", "BYTES", "MEMORY", "SEEN BY");
             cluster.row(
                     status.text("cluster"),
-                    status.text("status"),
+                    problems.isEmpty() || status.leader().isEmpty() ? status.text("status") : "degraded",
                     status.leader().orElse(""),
                     status.text("term"),
                     status.text("revision"),
@@ -36,15 +40,12 @@ public final class StatusCommand extends RemoteCommand {
             print("");
             print(members(status));
         }
-        var waiting = status.members().stream().filter(Member::awaitsVote).toList();
-        for (var member : waiting) {
-            terminal()
-                    .err()
-                    .println("member '" + member.id() + "' does not have its vote back yet; stop no other member");
-        }
-        // Do not test whether they are voters, which is false for a voter that lost its disk.
-        boolean isWhole = status.members().stream().allMatch(Member::reachable);
-        return status.isOk() && isWhole && waiting.isEmpty() ? ExitCodes.OK : ExitCodes.CHECK_FAILED;
+        problems.forEach(problem -> warn("problem: " + problem));
+        return problems.isEmpty() ? ExitCodes.OK : ExitCodes.CHECK_FAILED;
+    }
+
+    private void warn(String line) {
+        terminal().err().println(Escaped.text(line));
     }
 
     static Table members(StatusView status) {

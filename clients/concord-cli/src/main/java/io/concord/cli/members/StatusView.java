@@ -6,15 +6,24 @@ import io.concord.cli.console.JsonValues;
 import io.concord.cli.remote.Pause;
 import io.concord.cli.remote.RemoteAnswer;
 import io.concord.cli.remote.RemoteCluster;
+import io.concord.core.doctor.Fault;
+import io.concord.core.doctor.Health;
+import io.concord.core.doctor.MemberFacts;
+import io.concord.core.doctor.MemberFacts.ClusterView;
 import io.concord.core.protocol.Routes;
 import io.concord.transport.Request;
+import jakarta.json.JsonNumber;
 import jakarta.json.JsonObject;
+import jakarta.json.JsonValue;
 import java.net.URI;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
@@ -25,6 +34,7 @@ import java.util.stream.Collectors;
  */
 public record StatusView(URI endpoint, JsonObject body) {
     private static final Request STATUS = Request.get(Routes.CLUSTER_STATUS);
+    private static final Duration FURTHER_ANSWER_MAX = Duration.ofSeconds(5);
 
     /** Returns the status from the first endpoint that answers. */
     static StatusView any(RemoteCluster cluster) {
@@ -38,6 +48,22 @@ public record StatusView(URI endpoint, JsonObject body) {
      */
     public static StatusView at(RemoteCluster cluster, URI endpoint) {
         return of(cluster.sendOnce(endpoint, STATUS));
+    }
+
+    /** Returns this status and those of the other endpoints that answer soon. */
+    List<StatusView> withOthers(RemoteCluster cluster, Consumer<String> silent) {
+        var limit = Collections.min(List.of(cluster.access().timeout(), FURTHER_ANSWER_MAX));
+        var views = new ArrayList<>(List.of(this));
+        for (var other : cluster.access().endpoints()) {
+            try {
+                if (!other.equals(endpoint)) {
+                    views.add(of(cluster.sendOnce(other, STATUS, limit)));
+                }
+            } catch (CommandFailure e) {
+                silent.accept(other + " was not checked: " + e.getMessage());
+            }
+        }
+        return views;
     }
 
     private static StatusView of(RemoteAnswer answer) {
@@ -115,8 +141,51 @@ public record StatusView(URI endpoint, JsonObject body) {
         return body.getJsonNumber("term").longValue();
     }
 
-    boolean isOk() {
-        return body.getString("status").equals("ok");
+    /** Returns the facts for the checks of health. */
+    public ClusterView forChecks() {
+        var members = members().stream()
+                .map(one -> new MemberFacts.Member(
+                        one.id(), one.voter(), one.awaitsVote(), one.reachable(), one.lagEntries(), one.version()))
+                .toList();
+        var address = JsonValues.objects(body, "members").stream()
+                .filter(member -> member.getString("id").equals(node()))
+                .map(member -> member.getString("address", ""))
+                .findAny();
+        var faults =
+                body
+                        .getOrDefault("faults", JsonValue.EMPTY_JSON_ARRAY)
+                        .asJsonArray()
+                        .getValuesAs(JsonObject.class)
+                        .stream()
+                        .map(fault -> Fault.parse(
+                                fault.getString("check"),
+                                fault.getString("subject"),
+                                fault.getString("severity"),
+                                fault.getString("text")))
+                        .filter(Fault::isOfNode)
+                        .toList();
+        return new ClusterView(
+                node(),
+                text("version"),
+                Duration.ofMillis(number("uptimeMillis")),
+                leader(),
+                number("term"),
+                number("majority"),
+                number("reachableVoters"),
+                number("memoryBytes"),
+                number("memoryBytesMax"),
+                members,
+                Optional.ofNullable(body.getString("clusterId", null)),
+                address.orElse(""),
+                faults);
+    }
+
+    static Health health(List<StatusView> views) {
+        return new Health(views.stream().map(StatusView::forChecks).toList());
+    }
+
+    private long number(String name) {
+        return body.get(name) instanceof JsonNumber number ? number.longValue() : 0;
     }
 
     public List<Member> members() {

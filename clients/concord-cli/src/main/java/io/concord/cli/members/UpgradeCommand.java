@@ -10,6 +10,7 @@ import io.concord.cli.remote.ChangeCommand;
 import io.concord.cli.remote.Pause;
 import io.concord.cli.remote.RemoteCluster;
 import io.concord.cli.remote.RemoteCommand;
+import io.concord.core.model.Escaped;
 import io.concord.core.protocol.Routes;
 import io.concord.transport.Request;
 import java.net.URI;
@@ -34,7 +35,7 @@ public final class UpgradeCommand extends CommandGroup {
             name = "check",
             description = {
                 "Says whether one member can be stopped now, and shows the release of each member.",
-                "It can, if every node of --endpoint answers, every voter is reachable and up to date, and the "
+                "It can, if every node of --endpoint answers, the cluster is healthy, and the "
                         + "others have a majority."
             },
             exitCodeList = {"0:you can stop a member", "3:do not stop any member"})
@@ -95,7 +96,7 @@ public final class UpgradeCommand extends CommandGroup {
             print(table);
             print("");
             print("format level of the cluster: " + report.formatLevel());
-            report.problems().forEach(problem -> print("problem: " + problem));
+            report.problems().forEach(problem -> print(Escaped.text("problem: " + problem)));
             print(report.advice());
         }
     }

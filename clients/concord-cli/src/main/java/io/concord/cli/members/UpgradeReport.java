@@ -25,17 +25,7 @@ record UpgradeReport(Optional<String> leader, int formatLevel, List<Member> memb
         var seen = views.stream().filter(StatusView::leads).findFirst().orElse(views.get(0));
         var members = seen.members();
         var problems = new ArrayList<>(silent);
-        if (views.stream().map(view -> view.text("clusterId")).distinct().count() > 1) {
-            problems.add("the endpoints belong to different clusters");
-        }
-        if (!seen.isOk()) {
-            problems.add("there is no leader");
-        } else if (views.stream().map(StatusView::leader).distinct().count() > 1) {
-            problems.add("the nodes do not follow the same leader");
-        }
-        members.stream()
-                .filter(member -> member.voter() || member.awaitsVote() || !member.reachable())
-                .forEach(member -> problems(member, problems));
+        problems.addAll(StatusView.health(views).problems());
         long left = members.stream()
                         .filter(member -> member.voter() && member.reachable())
                         .count()
@@ -46,18 +36,6 @@ record UpgradeReport(Optional<String> leader, int formatLevel, List<Member> memb
                     + needed + " needed for a majority");
         }
         return new UpgradeReport(seen.leader(), seen.body().getInt("formatLevel", 1), members, List.copyOf(problems));
-    }
-
-    private static void problems(Member member, List<String> problems) {
-        if (!member.reachable()) {
-            problems.add("'" + member.id() + "' cannot be reached");
-        } else if (member.lagEntries().isEmpty()) {
-            problems.add("the lag of '" + member.id() + "' is not known yet");
-        } else if (member.lagEntries().get() > Member.LAG_ENTRIES_MAX) {
-            problems.add("'" + member.id() + "' is " + member.lagEntries().get() + " entries behind");
-        } else if (member.awaitsVote()) {
-            problems.add("'" + member.id() + "' does not have its vote back yet");
-        }
     }
 
     boolean mayBegin() {

@@ -64,7 +64,13 @@ class DoctorCommandTest {
 
         assertThat(code).as(out + "" + err).isZero();
         assertThat(out.toString().lines().map(line -> line.split(" +", -1)[0]))
-                .hasSize(EnumSet.complementOf(EnumSet.of(Check.PROTECTION, Check.NAMESPACE, Check.TOKEN))
+                .hasSize(EnumSet.complementOf(EnumSet.of(
+                                        Check.PROTECTION,
+                                        Check.NAMESPACE,
+                                        Check.TOKEN,
+                                        Check.CLUSTER,
+                                        Check.PROCESS,
+                                        Check.PROGRESS))
                                 .size()
                         + 3)
                 .startsWith("RESULT", "ok")
@@ -184,5 +190,20 @@ class DoctorCommandTest {
 
         assertThat(run(List.of(filled, well("n2"), well("n3")))).isZero();
         assertThat(out.toString()).containsPattern("ok +memory +n1 26.0 % .* of evictable caches");
+    }
+
+    @Test
+    void an_old_machine_beside_its_replacement_is_named() throws IOException {
+        var old = HealthyMembers.status("n3")
+                .replace(
+                        "\"n3:7800\",\"role\":\"follower\",\"voter\":true",
+                        "\"old:7800\",\"voter\":false,\"awaitsVote\":true");
+
+        assertThat(run(List.of(well("n1"), well("n2"), server(200, old, HealthyMembers.diagnosis("n3")), well("n3"))))
+                .isEqualTo(ExitCodes.CHECK_FAILED);
+
+        assertThat(out.toString())
+                .contains("second process", "n3:7800 and old:7800")
+                .doesNotContain("member replace");
     }
 }

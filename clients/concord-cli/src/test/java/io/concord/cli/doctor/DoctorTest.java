@@ -69,8 +69,8 @@ class DoctorTest {
             assertThat(finding.measured().text()).isNotEmpty();
         });
         assertThat(findings.stream().map(Finding::check).distinct())
-                .containsExactlyElementsOf(
-                        EnumSet.complementOf(EnumSet.of(Check.PROTECTION, Check.NAMESPACE, Check.TOKEN)));
+                .containsExactlyElementsOf(EnumSet.complementOf(EnumSet.of(
+                        Check.PROTECTION, Check.NAMESPACE, Check.TOKEN, Check.CLUSTER, Check.PROCESS, Check.PROGRESS)));
     }
 
     @Test
@@ -131,6 +131,13 @@ class DoctorTest {
         assertThat(finding.advice()).contains("--endpoint");
     }
 
+    private static UnaryOperator<String> withFault(String check) {
+        return HealthyMembers.change(
+                "\"members\"",
+                "\"faults\":[{\"check\":\"" + check
+                        + "\",\"subject\":\"n3\",\"severity\":\"degraded\",\"text\":\"x\"}],\"members\"");
+    }
+
     /** Returns findings that are not OK, with every kind of advice that the check can give. */
     private static List<Finding> unwell(Check check) {
         var broken = HealthyMembers.all(
@@ -169,6 +176,10 @@ class DoctorTest {
                                         "\"expiringTokens\":[{\"application\":\"shop\",\"id\":\"t1\","
                                                 + "\"endsAt\":\"2027-01-01T00:00:00Z\"}],\"peers\":")),
                         HealthyMembers.with(HealthyMembers.member("n3", AS_IT_IS, AS_IT_IS, 9_999)),
+                        third(withFault("process"), AS_IT_IS),
+                        third(withFault("progress"), AS_IT_IS),
+                        HealthyMembers.all(
+                                status -> status.replaceFirst("\"node\":(\"n.\")", "$0,\"clusterId\":$1"), AS_IT_IS),
                         new Answers(List.of(HealthyMembers.member("n1")), List.of(), StoreFacts.NONE)),
                 Stream.of(ExitCodes.UNAVAILABLE, ExitCodes.REFUSED, ExitCodes.NOT_FOUND, ExitCodes.FAILED)
                         .map(DoctorTest::silent));

@@ -35,7 +35,8 @@ class StatusCommandTest {
         var replaced = member("n3", false, true).replace("}", ",\"awaitsVote\":true}");
 
         assertThat(status(member("n2", true, true), replaced)).isEqualTo(3);
-        assertThat(nodes.err.toString()).contains("'n3' does not have its vote back yet; stop no other member");
+        assertThat(nodes.err.toString())
+                .contains("'n3' has a new data directory and waits for its vote; stop no other member");
     }
 
     private int status(String second, String... others) {
@@ -47,7 +48,7 @@ class StatusCommandTest {
     }
 
     private static String member(String id, boolean voter, boolean reachable) {
-        return "{\"id\":\"" + id + "\",\"address\":\"" + id + ":7800\",\"voter\":" + voter + ",\"reachable\":"
-                + reachable + "}";
+        return "{\"id\":\"" + id + "\",\"address\":\"" + id + ":7800\",\"lagEntries\":0,\"voter\":" + voter
+                + ",\"reachable\":" + reachable + "}";
     }
 }

@@ -214,7 +214,7 @@ class UpgradeCommandTest {
         answers.add(
                 status("n1", 2, N1, N2, N3).replace("\"status\":\"ok\",\"leader\":\"n1\"", "\"status\":\"no-leader\""));
         assertThat(run("check")).isEqualTo(3);
-        assertThat(out.toString()).contains("problem: there is no leader");
+        assertThat(out.toString()).contains("problem: waiting for a leader to be elected");
 
         answers.clear();
         answers.add(status("n1", 2, N1, N2, N3));
@@ -259,7 +259,7 @@ class UpgradeCommandTest {
 
     private static String status(String node, int formatLevel, String... members) {
         return "{\"node\":\"" + node + "\",\"cluster\":\"c\",\"clusterId\":\"c-1\",\"status\":\"ok\",\"leader\":\"n1\""
-                + ",\"formatLevel\":" + formatLevel + ",\"majority\":2,\"members\":"
+                + ",\"formatLevel\":" + formatLevel + ",\"majority\":2,\"reachableVoters\":3,\"members\":"
                 + Arrays.stream(members).collect(Collectors.joining(",", "[", "]")) + "}";
     }
 
@@ -275,5 +275,17 @@ class UpgradeCommandTest {
                         "\"version\":\"" + version + "\"",
                         "\"formatLevelMax\":" + formatLevelMax)
                 .collect(Collectors.joining(",", "{", "}"));
+    }
+
+    @Test
+    void a_fault_that_only_a_node_can_find_forbids_a_stop_even_if_its_check_is_unknown() {
+        answers.add(
+                status("n1", 2, N1, N2, N3)
+                        .replace(
+                                "\"members\"",
+                                "\"faults\":[{\"check\":\"fan\",\"subject\":\"n2\",\"severity\":\"unready\",\"text\":\"too hot\"}],\"members\""));
+
+        assertThat(run("check")).isEqualTo(3);
+        assertThat(out.toString()).contains("problem: n2: too hot");
     }
 }

@@ -6,8 +6,8 @@ import io.concord.server.config.NodeConfig;
 import io.concord.server.http.entries.EntryResponses;
 import io.concord.server.http.entries.StoreResource;
 import io.concord.server.service.CheckupService;
+import io.concord.server.service.ClusterHealth;
 import io.concord.server.service.ClusterService;
-import io.concord.server.service.ClusterStatus;
 import io.concord.server.service.Deadline;
 import io.concord.server.service.DiagnosisService;
 import io.concord.server.service.StoreService;
@@ -56,7 +56,7 @@ public class ClusterResource extends StoreResource {
     @GET
     @Path("members")
     public Response members() {
-        return EntryResponses.json(StatusJson.members(seen()).build()).build();
+        return EntryResponses.json(StatusJson.members(seen().status()).build()).build();
     }
 
     /** Returns what this node finds out about its own condition, for {@code concord doctor}. */
@@ -120,9 +120,9 @@ public class ClusterResource extends StoreResource {
         return EntryResponses.json(object.build()).build();
     }
 
-    private ClusterStatus seen() {
+    private ClusterHealth seen() {
         query(Set.of());
-        return cluster.status(caller());
+        return cluster.health(caller());
     }
 
     private Deadline deadline() {

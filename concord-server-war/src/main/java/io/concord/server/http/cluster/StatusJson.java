@@ -2,9 +2,12 @@ package io.concord.server.http.cluster;
 
 import static io.concord.server.json.JsonFactory.JSON;
 
+import io.concord.core.doctor.Fault;
+import io.concord.server.service.ClusterHealth;
 import io.concord.server.service.ClusterStatus;
 import io.concord.server.service.MemberStatus;
 import jakarta.json.JsonArrayBuilder;
+import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 
 /** The cluster as JSON. Members of an object that are unknown are left out. */
@@ -12,7 +15,8 @@ final class StatusJson {
     private StatusJson() {}
 
     /** @param counted whether to tell how many entries this node has, and their size */
-    static JsonObjectBuilder described(ClusterStatus cluster, boolean counted) {
+    static JsonObjectBuilder described(ClusterHealth health, boolean counted) {
+        var cluster = health.status();
         var local = cluster.local();
         var object = JSON.createObjectBuilder()
                 .add("node", cluster.node())
@@ -34,7 +38,20 @@ final class StatusJson {
                 .add("members", members(cluster));
         cluster.clusterId().ifPresent(id -> object.add("clusterId", id));
         cluster.leader().ifPresent(leader -> object.add("leader", leader));
+        var faults = health.faults().stream().map(StatusJson::described).toList();
+        if (!faults.isEmpty()) {
+            object.add("faults", JSON.createArrayBuilder(faults));
+        }
         return counted ? object.add("entries", local.entries()).add("bytes", local.bytes()) : object;
+    }
+
+    private static JsonObject described(Fault fault) {
+        return JSON.createObjectBuilder()
+                .add("check", fault.check().word())
+                .add("subject", fault.subject())
+                .add("severity", fault.severity().word())
+                .add("text", fault.text())
+                .build();
     }
 
     static JsonArrayBuilder members(ClusterStatus cluster) {

@@ -28,7 +28,7 @@ public final class FailStop {
             LOG.log(
                     Level.ERROR,
                     "Concord stops this node, which serves no more requests: " + what
-                            + ". Restart the node; if it cannot start, its log says what to do. If this happens again, report it with the log.",
+                            + ". The node needs a restart; if it cannot start, its log says what to do. If this happens again, report it with the log.",
                     cause);
             new Thread(stop, "concord-fail-stop").start();
         }

@@ -1,11 +1,13 @@
 package io.concord.server.raft.node;
 
+import io.concord.core.doctor.Fault;
 import io.concord.server.config.HostPort;
 import io.concord.server.config.NodeConfig;
 import io.concord.server.raft.ConcordRaft;
 import io.concord.server.raft.member.MemberSetup;
 import io.concord.server.raft.stack.ClusterChannel;
 import java.lang.System.Logger.Level;
+import java.util.List;
 import java.util.Optional;
 import org.jgroups.JChannel;
 import org.jgroups.raft.RaftHandle;
@@ -46,6 +48,11 @@ final class ChannelNetwork implements MemberNetwork {
                 config.nodeId(),
                 config.address(),
                 config.dataDir());
+    }
+
+    @Override
+    public List<Fault> secondProcesses() {
+        return protocol.secondProcesses();
     }
 
     @Override

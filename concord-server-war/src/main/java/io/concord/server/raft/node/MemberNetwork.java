@@ -1,9 +1,11 @@
 package io.concord.server.raft.node;
 
+import io.concord.core.doctor.Fault;
 import io.concord.server.config.HostPort;
 import io.concord.server.raft.member.MemberSetup;
 import io.concord.server.raft.member.RaftMember;
 import io.concord.server.raft.peers.PeerSender;
+import java.util.List;
 import java.util.Optional;
 import org.jgroups.protocols.raft.DynamicMembership;
 import org.jgroups.raft.Settable;
@@ -39,4 +41,9 @@ interface MemberNetwork {
     default void connect() {}
 
     default void close() {}
+
+    /** Returns a fault for each other member that has two processes. */
+    default List<Fault> secondProcesses() {
+        return List.of();
+    }
 }

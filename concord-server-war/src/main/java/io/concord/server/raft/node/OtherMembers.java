@@ -1,7 +1,9 @@
 package io.concord.server.raft.node;
 
+import io.concord.core.doctor.Fault;
 import io.concord.server.service.MemberReport;
 import java.lang.System.Logger.Level;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -26,6 +28,8 @@ final class OtherMembers {
     /** How often each member has joined the view. After each time it may be another process, on another disk, than before. */
     private final Map<String, Long> visits = new ConcurrentHashMap<>();
 
+    private final Map<String, List<Fault>> faults = new ConcurrentHashMap<>();
+
     private volatile Map<String, Integer> connected = Map.of();
 
     OtherMembers(String nodeId) {
@@ -45,6 +49,7 @@ final class OtherMembers {
         }
         for (var id : connected.keySet()) {
             if (!formatLevels.containsKey(id)) {
+                faults.remove(id);
                 LOG.log(Level.WARNING, "{0} has lost member {1}, which has stopped or does not answer", nodeId, id);
             }
         }
@@ -58,6 +63,14 @@ final class OtherMembers {
 
     void received(MemberReport report) {
         reports.put(report.id(), new Received(report, visit(report.id()), System.nanoTime()));
+    }
+
+    void received(String id, List<Fault> present) {
+        faults.put(id, present);
+    }
+
+    Stream<Fault> faultsOf(String id) {
+        return connected.containsKey(id) ? faults.getOrDefault(id, List.of()).stream() : Stream.empty();
     }
 
     Optional<MemberReport> lastReport(String id) {

@@ -1,5 +1,6 @@
 package io.concord.server.raft.node;
 
+import io.concord.core.doctor.Fault;
 import io.concord.core.state.Keyspace;
 import io.concord.raft.replica.ReplicaStatus;
 import io.concord.server.config.HostPort;
@@ -26,6 +27,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** This node's knowledge of the cluster: from its replica, from the group's view, and from the reports of the members. */
 final class RaftCluster implements Cluster, Quorum {
@@ -44,6 +46,7 @@ final class RaftCluster implements Cluster, Quorum {
     private final MemoryLimits memory;
     private final String version;
     private final int formatLevel;
+    private volatile List<Fault> secondProcesses = List.of();
 
     RaftCluster(
             NodeConfig config,
@@ -138,6 +141,26 @@ final class RaftCluster implements Cluster, Quorum {
     }
 
     @Override
+    public long readyLagEntriesMax() {
+        return config.readyLagEntriesMax();
+    }
+
+    @Override
+    public List<Fault> faultsOfOthers() {
+        return Stream.concat(
+                        secondProcesses.stream(), voters(replica.get()).stream().flatMap(others::faultsOf))
+                .toList();
+    }
+
+    void noteSecondProcesses(List<Fault> found) {
+        secondProcesses = found;
+    }
+
+    void received(String member, List<Fault> faults) {
+        others.received(member, faults);
+    }
+
+    @Override
     public ClusterStatus status() {
         var now = replica.get();
         var local = localReport();
@@ -146,7 +169,7 @@ final class RaftCluster implements Cluster, Quorum {
                 config.nodeId(),
                 config.clusterName(),
                 Optional.ofNullable(clusterId).map(Object::toString),
-                Optional.ofNullable(now.leader()),
+                Optional.ofNullable(now.leader()).filter(leader -> failure().isEmpty()),
                 now.term(),
                 majority(),
                 now.formatLevel(),

@@ -30,6 +30,7 @@ import io.concord.server.raft.requests.RaftLog;
 import io.concord.server.raft.requests.Replies;
 import io.concord.server.service.Cluster;
 import io.concord.server.service.ClusterControl;
+import io.concord.server.service.ClusterHealth;
 import io.concord.server.service.DiskUse;
 import io.concord.server.service.NoticeForwarder;
 import io.concord.server.service.PeerProbe;
@@ -84,6 +85,7 @@ public final class RaftNode implements AutoCloseable {
     private final NodeNotices notices;
     private final NodeSubscribers subscribers;
     private final FailStop failStop = new FailStop(this::stopServing);
+    private final CompletableFuture<Void> stopped = new CompletableFuture<>();
     private final PauseWatch pauses = new PauseWatch(System::nanoTime);
     private final AppliedTime time;
     private final HeapGuard heap;
@@ -230,6 +232,11 @@ public final class RaftNode implements AutoCloseable {
         events.listen(listener);
     }
 
+    /** Adds an action for the moment when the node stops itself. It must not wait. */
+    public void onFailure(Runnable action) {
+        stopped.thenRun(action);
+    }
+
     /**
      * Applies the log and connects to the members that can be reached; does not wait for a leader.
      *
@@ -251,6 +258,8 @@ public final class RaftNode implements AutoCloseable {
             threads.periodicJobs().every(REPORT_MILLIS, "voters", new VoterWatch(member::status)::look);
         }
         pauses.begin();
+        StorageWatch.of(config.dataDir(), storage::logBytes, failStop)
+                .ifPresent(watch -> threads.periodicJobs().every(StorageWatch.INTERVAL_MILLIS, "storage", watch::look));
         // Not on threads.pulse(): its other jobs send messages, and a hanging peer can hold them up.
         new PeriodicJobs(threads.timers()).every(PauseWatch.BEAT_MILLIS, "pauses", pauses::beat);
         new PeriodicJobs(threads.timers()).every(Dismissals.INTERVAL_MILLIS, "subscribers", subscribers::pulse);
@@ -398,14 +407,23 @@ public final class RaftNode implements AutoCloseable {
 
     /** Stops this node, whose state is wrong, and excludes its data directory from further starts. */
     private void exclude(String reason) {
-        failStop.fail(reason, new IllegalStateException("diverged"));
-        storage.exclude(reason);
+        // The process must not end before the exclusion is on the disk.
+        synchronized (stopped) {
+            failStop.fail(reason, new IllegalStateException("diverged"));
+            storage.exclude(reason);
+        }
     }
 
     /** Leaves the cluster after a failure, and ends every wait. */
     private void stopServing() {
-        network.close();
-        log.close();
+        try {
+            network.close();
+            log.close();
+        } finally {
+            synchronized (stopped) {
+                stopped.complete(null);
+            }
+        }
     }
 
     /** Returns the keyspace, for tests that damage a replica. */
@@ -426,6 +444,10 @@ public final class RaftNode implements AutoCloseable {
 
     private void report() {
         member.peers().report(cluster.localReport());
+        member.peers()
+                .sendToOthers(new PeerMessage.Faults(
+                        config.nodeId(), ClusterHealth.of(cluster).ownFaults()));
+        cluster.noteSecondProcesses(network.secondProcesses());
     }
 
     private void leadershipChanged(ReplicaStatus status) {
@@ -483,6 +505,8 @@ public final class RaftNode implements AutoCloseable {
         public void received(PeerMessage message, Consumer<PeerMessage> reply) {
             if (message instanceof PeerMessage.Report report) {
                 cluster.received(report.report());
+            } else if (message instanceof PeerMessage.Faults found) {
+                cluster.received(found.member(), found.faults());
             } else if (message instanceof PeerMessage.Ping ping) {
                 pings.onPing(ping, reply);
             } else if (message instanceof PeerMessage.Pong pong) {

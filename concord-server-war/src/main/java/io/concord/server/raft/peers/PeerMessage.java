@@ -1,5 +1,6 @@
 package io.concord.server.raft.peers;
 
+import io.concord.core.doctor.Fault;
 import io.concord.core.format.FormatLevel;
 import io.concord.core.model.Author;
 import io.concord.core.protocol.batch.BatchOperation;
@@ -121,6 +122,14 @@ public sealed interface PeerMessage {
         @Override
         public int level() {
             return FormatLevel.FIFTH;
+        }
+    }
+
+    /** Tells the other members which faults a member finds in itself, so that each of them can judge the cluster. */
+    record Faults(String member, List<Fault> faults) implements PeerMessage {
+        @Override
+        public int level() {
+            return FormatLevel.EIGHTH;
         }
     }
 }

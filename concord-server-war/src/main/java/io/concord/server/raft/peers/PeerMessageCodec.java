@@ -1,5 +1,6 @@
 package io.concord.server.raft.peers;
 
+import io.concord.core.doctor.Fault;
 import io.concord.core.format.ByteReader;
 import io.concord.core.format.ByteWriter;
 import io.concord.core.format.Format;
@@ -53,6 +54,7 @@ import java.util.Optional;
  * 17 Noticed u16 count; for each: string namespace, bool clear, string sender, i64 count
  * 18 Lags    u16 count; for each: i64 subscriber, i64 ms
  * 19 Examined, from level 7 on: i64 id, the expiring tokens and the report in {@link SelfReportFormat}
+ * 20 Faults   string member, u16 count; for each: strings check, subject, severity and text
  * </pre>
  *
  * <p>Tags from 6 on go only to members that announce their level, so the format keeps its version.
@@ -78,6 +80,7 @@ final class PeerMessageCodec {
     private static final int NOTICED = 17;
     private static final int LAGS = 18;
     private static final int EXAMINED_WITH_TOKENS = 19;
+    private static final int FAULTS = 20;
 
     private static final int APPLIED = 0;
     private static final int NOT_LEADER = 1;
@@ -95,6 +98,15 @@ final class PeerMessageCodec {
             writeAttempt(out.u8(ANSWER).i64(answer.id()), answer.attempt());
         } else if (message instanceof PeerMessage.Report report) {
             writeReport(out.u8(REPORT), report.report());
+        } else if (message instanceof PeerMessage.Faults found) {
+            out.u8(FAULTS)
+                    .string(found.member())
+                    .list(
+                            found.faults(),
+                            (to, fault) -> to.string(fault.check().word())
+                                    .string(fault.subject())
+                                    .string(fault.severity().word())
+                                    .string(fault.text()));
         } else if (message instanceof PeerMessage.Ping ping) {
             out.u8(PING).i64(ping.id());
         } else if (message instanceof PeerMessage.Pong pong) {
@@ -179,6 +191,10 @@ final class PeerMessageCodec {
             case SUBMIT -> new PeerMessage.Submit(in.i64(), copy(in.bytes()));
             case ANSWER -> new PeerMessage.Answer(in.i64(), readAttempt(in));
             case REPORT -> new PeerMessage.Report(readReport(in));
+            case FAULTS ->
+                new PeerMessage.Faults(
+                        in.string(),
+                        in.list(from -> Fault.parse(from.string(), from.string(), from.string(), from.string())));
             case PING -> new PeerMessage.Ping(in.i64());
             case PONG -> new PeerMessage.Pong(in.i64(), in.i64());
             case READS -> new PeerMessage.Reads(in.list(PeerMessageCodec::readReads));

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.concord.core.command.ReplyCodec;
 import io.concord.core.doctor.ExpiringToken;
 import io.concord.core.doctor.MemberFacts;
+import io.concord.core.doctor.NodeChecks;
 import io.concord.core.format.FormatException;
 import io.concord.core.format.FormatVersions;
 import io.concord.core.model.Author;
@@ -57,6 +58,7 @@ class PeerMessageCodecTest {
             new PeerMessage.Lags(new HashMap<>(Map.of(3L, 25L))),
             new PeerMessage.Noticed(
                     new HashMap<>(Map.of(new CacheRemovals.Noticed(new Namespace("prices"), false, "shop"), 7L))),
+            new PeerMessage.Faults("n2", List.of(NodeChecks.cannotCatchUp("n2", "the disk is full"))),
             new PeerMessage.Ping(12),
             new PeerMessage.Pong(12, 1_800_000_000_000L),
             new PeerMessage.Examine(13),

@@ -2,10 +2,14 @@ package io.concord.core.doctor;
 
 import java.util.Locale;
 
-/** The checks of {@code concord doctor}, in the order of its report. */
+/** All checks of health, in the order of the report of {@code concord doctor}. */
 public enum Check {
     /** Whether an endpoint answers, and how fast. */
     ANSWER,
+    /** Whether all endpoints belong to one cluster. Only a problem is reported. */
+    CLUSTER,
+    /** Whether two processes have the id of one member. Only a problem is reported. */
+    PROCESS,
     /** Whether there is a leader, and whether all members name the same one. */
     LEADER,
     /** How many voters a member can reach. */
@@ -14,6 +18,8 @@ public enum Check {
     VOTE,
     /** How many committed entries a member has not applied yet. */
     LAG,
+    /** Whether a member applies what the leader has committed. Only a problem is reported. */
+    PROGRESS,
     /** Whether a member has stopped itself, and whether all members have the same state. */
     STATE,
     /** Whether a member can connect to the cluster port of another member. */

@@ -1,7 +1,7 @@
 package io.concord.core.doctor;
 
+import io.concord.core.doctor.MemberFacts.ClusterView;
 import io.concord.core.doctor.MemberFacts.Member;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
@@ -16,55 +16,76 @@ final class ClusterChecks {
 
     private ClusterChecks() {}
 
-    static Stream<Finding> of(Examination examination) {
+    static Stream<Finding> of(List<ClusterView> views) {
         return Stream.of(
-                        Stream.of(leader(examination.members())),
-                        examination.members().stream().map(ClusterChecks::quorum),
-                        votes(examination.members()),
-                        examination.members().stream().flatMap(ClusterChecks::lag),
-                        Stream.of(versions(examination.members())))
+                        Stream.of(leader(views)),
+                        views.stream().map(ClusterChecks::quorum),
+                        reachable(views).map(one -> awaitsVote(one, views) ? awaitedVote(one) : vote(one)),
+                        reachable(views).flatMap(one -> lag(one, views)))
                 .flatMap(findings -> findings);
     }
 
-    private static Finding leader(List<MemberFacts> members) {
-        var byLeader = members.stream().collect(Collectors.groupingBy(ClusterChecks::leader, TreeMap::new, names()));
+    private static Finding leader(List<ClusterView> views) {
+        var byLeader = views.stream()
+                .collect(Collectors.groupingBy(
+                        ClusterChecks::leader, TreeMap::new, Collectors.mapping(ClusterView::id, Collectors.toList())));
         if (byLeader.size() > 1) {
             return Finding.problem(
-                    Check.LEADER,
-                    Subject.CLUSTER,
-                    Measure.words(each(byLeader)),
-                    "run 'concord doctor' again: during an election, members can disagree for a"
-                            + " second or two. If they still do, they cannot reach each other");
+                            Check.LEADER,
+                            Subject.CLUSTER,
+                            Measure.words(each(byLeader)),
+                            "run 'concord doctor' again: during an election, members can disagree for a"
+                                    + " second or two. If they still do, they cannot reach each other")
+                    .asFault(Severity.DEGRADED, "the nodes do not follow the same leader");
         }
         var leader = byLeader.firstKey();
         return leader.equals(NO_LEADER)
                 ? Finding.problem(
-                        Check.LEADER,
-                        Subject.CLUSTER,
-                        Measure.words(NO_LEADER),
-                        "reads and writes wait for a leader. Start the members that are down, or repair"
-                                + " the network between the cluster ports; do not restart members that are"
-                                + " up. If a majority of the disks is lost, run 'concord backup restore'")
+                                Check.LEADER,
+                                Subject.CLUSTER,
+                                Measure.words(NO_LEADER),
+                                "reads and writes wait for a leader. Start the members that are down, or repair"
+                                        + " the network between the cluster ports; do not restart members that are"
+                                        + " up. If a majority of the disks is lost, run 'concord backup restore'")
+                        .asFault(Severity.UNREADY, whyNoLeader(views))
                 : Finding.ok(Check.LEADER, Subject.CLUSTER, Measure.words(leader));
     }
 
-    private static String leader(MemberFacts member) {
-        var clusterView = member.clusterView();
+    private static String whyNoLeader(List<ClusterView> views) {
+        var view = views.stream()
+                .filter(one -> one.clusterId().isPresent())
+                .findFirst()
+                .orElse(views.get(0));
+        var reached = view.reachableVoters() + " of " + view.members().size() + " reachable";
+        if (view.clusterId().isPresent()) {
+            return view.reachableVoters() < view.majority()
+                    ? "waiting for other members: " + reached + ", " + view.majority() + " needed"
+                    : "waiting for a leader to be elected";
+        }
+        return view.member(view.id()).filter(Member::voter).isPresent()
+                ? "waiting for all members to create the cluster: " + reached + Member.absentees(view.members())
+                : "this node has an empty data directory and waits to hear from a leader";
+    }
+
+    private static String leader(ClusterView clusterView) {
         return clusterView
                 .leader()
                 .map(id -> id + " in term " + clusterView.term())
                 .orElse(NO_LEADER);
     }
 
-    private static Finding quorum(MemberFacts member) {
-        var clusterView = member.clusterView();
+    private static Finding quorum(ClusterView clusterView) {
         long reached = clusterView.reachableVoters();
         var verdict = reached < clusterView.majority()
                 ? Verdict.PROBLEM
                 : reached < clusterView.voters() ? Verdict.WARNING : Verdict.OK;
-        return new Finding(
+        var lost = clusterView.members().stream()
+                .filter(one -> !one.reachable())
+                .map(one -> "'" + one.id() + "'")
+                .toList();
+        var finding = new Finding(
                 Check.QUORUM,
-                Subject.of(member.id()),
+                Subject.of(clusterView.id()),
                 verdict,
                 new Measure(
                         OptionalDouble.of((double) reached),
@@ -79,38 +100,44 @@ final class ClusterChecks {
                                         : "")
                                 + "start the missing member. If it lost its disk, start it with an empty data"
                                 + " directory, and wait until it has its vote back");
+        return lost.isEmpty()
+                ? finding
+                : finding.asFault(Severity.DEGRADED, String.join(" and ", lost) + " cannot be reached");
     }
 
-    /** Checks the vote of each reachable member, by its own report or, if it did not answer, by that of another member. */
-    private static Stream<Finding> votes(List<MemberFacts> members) {
-        var seen = new LinkedHashMap<String, Member>();
-        members.forEach(member -> member.clusterView().members().forEach(one -> seen.putIfAbsent(one.id(), one)));
-        members.forEach(member -> member.clusterView().members().stream()
-                .filter(one -> one.id().equals(member.id()))
-                .forEach(own -> seen.put(own.id(), own)));
-        return seen.values().stream()
-                .filter(Member::reachable)
-                .map(one -> awaitsVote(one, members) ? awaitedVote(one) : vote(one));
+    /** Returns each reachable member as it sees itself. If it did not answer, the leader's view counts, or else any. */
+    private static Stream<Member> reachable(List<ClusterView> views) {
+        var seen = new TreeMap<String, Member>();
+        views.forEach(view -> view.member(view.id()).ifPresent(own -> seen.putIfAbsent(own.id(), own)));
+        Stream.concat(views.stream().filter(ClusterView::leads), views.stream())
+                .flatMap(view -> view.members().stream())
+                .forEach(one -> seen.putIfAbsent(one.id(), one));
+        return seen.values().stream().filter(Member::reachable);
     }
 
-    /** A member of an older release reports only that it has no vote. The other members know why. */
-    private static boolean awaitsVote(Member member, List<MemberFacts> members) {
-        return member.voter()
-                ? member.awaitsVote()
-                : members.stream()
-                        .flatMap(other -> other.clusterView().members().stream())
-                        .filter(Member::awaitsVote)
-                        .anyMatch(one -> one.id().equals(member.id()));
+    /** A member of an older release reports only that it has no vote, and the other members know why. Only the leader can overrule a voter. */
+    private static boolean awaitsVote(Member member, List<ClusterView> views) {
+        return member.awaitsVote()
+                || views.stream()
+                        .filter(view -> !member.voter() || view.leads())
+                        .flatMap(view -> view.member(member.id()).stream())
+                        .anyMatch(Member::awaitsVote);
     }
 
     private static Finding awaitedVote(Member member) {
         return Finding.problem(
-                Check.VOTE,
-                Subject.of(member.id()),
-                Measure.words("does not have its vote back yet"),
-                "stop no other member now. A member with a new disk gets its vote when it has caught up. If the leader runs"
-                        + " an older release or has concord.cluster.auto-replace=false, run 'concord member replace "
-                        + member.id() + "'");
+                        Check.VOTE,
+                        Subject.of(member.id()),
+                        Measure.words("does not have its vote back yet"),
+                        "stop no other member now. A member with a new disk gets its vote when it has caught up. If the leader runs"
+                                + " an older release or has concord.cluster.auto-replace=false, run 'concord member replace "
+                                + member.id() + "'")
+                .asFault(
+                        Severity.UNREADY,
+                        "member '" + member.id()
+                                + "' has a new data directory and waits for its vote; stop no other member."
+                                + " If this lasts, and no second process has its id, run 'concord member replace "
+                                + member.id() + "'");
     }
 
     private static Finding vote(Member member) {
@@ -126,21 +153,32 @@ final class ClusterChecks {
     }
 
     /** Checks how far the member is behind. This is unknown while there is no leader, which the leader check reports. */
-    private static Stream<Finding> lag(MemberFacts member) {
-        return member.clusterView().members().stream()
-                .filter(one -> one.id().equals(member.id()))
-                .flatMap(own -> own.lagEntries().stream())
-                .map(lag -> new Finding(
-                        Check.LAG,
-                        Subject.of(member.id()),
-                        Verdict.above(lag, Thresholds.LAG_ENTRIES_WARNING, Thresholds.LAG_ENTRIES_PROBLEM),
-                        Measure.entries(lag),
-                        "after a restart, a member catches up by itself; watch it with 'concord members'. If"
-                                + " the lag grows, its disk or processor is slower than those of the others"));
+    private static Stream<Finding> lag(Member member, List<ClusterView> views) {
+        var subject = Subject.of(member.id());
+        var advice =
+                "after a restart, a member catches up by itself; watch it with 'concord members'. If the lag grows, its disk or processor is slower than those of the others";
+        if (member.lagEntries().isEmpty()) {
+            return member.voter()
+                            && views.stream().allMatch(view -> view.leader().isPresent())
+                    ? Stream.of(Finding.warning(Check.LAG, subject, Measure.words("is not known yet"), advice)
+                            .asFault(Severity.DEGRADED, "the lag of '" + member.id() + "' is not known yet"))
+                    : Stream.empty();
+        }
+        long lag = member.lagEntries().get();
+        var finding = new Finding(
+                Check.LAG,
+                subject,
+                Verdict.above(lag, Thresholds.LAG_ENTRIES_WARNING, Thresholds.LAG_ENTRIES_PROBLEM),
+                Measure.entries(lag),
+                advice);
+        return Stream.of(
+                member.voter() && finding.verdict() != Verdict.OK
+                        ? finding.asFault(Severity.DEGRADED, "'" + member.id() + "' is " + lag + " entries behind")
+                        : finding);
     }
 
     /** Checks that all members run the same version, also members that did not answer but that others can reach. */
-    private static Finding versions(List<MemberFacts> members) {
+    static Finding versions(List<MemberFacts> members) {
         var ids = new TreeMap<String, String>();
         members.forEach(member -> member.clusterView().members().stream()
                 .filter(Member::reachable)
@@ -164,7 +202,7 @@ final class ClusterChecks {
         return Collectors.mapping(MemberFacts::id, Collectors.toList());
     }
 
-    private static String each(Map<String, List<String>> byLeader) {
+    static String each(Map<String, List<String>> byLeader) {
         return byLeader.size() == 1
                 ? byLeader.keySet().iterator().next()
                 : byLeader.entrySet().stream()

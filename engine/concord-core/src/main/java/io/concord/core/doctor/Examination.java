@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 /**
  * The facts of the members that answered.
  *
- * @param members at least one; each once, ordered by id
+ * @param members at least one; each process once, ordered by id
  */
 public record Examination(List<MemberFacts> members, StoreFacts store) {
     public Examination {
@@ -44,7 +44,8 @@ public record Examination(List<MemberFacts> members, StoreFacts store) {
     public List<Finding> findings(List<Finding> more) {
         return Stream.of(
                         members.stream().map(Examination::answer),
-                        ClusterChecks.of(this),
+                        health(),
+                        Stream.of(ClusterChecks.versions(members)),
                         PeerChecks.of(this),
                         ClockCheck.of(this),
                         members.stream().flatMap(member -> ConditionChecks.of(member, store)),
@@ -54,6 +55,14 @@ public record Examination(List<MemberFacts> members, StoreFacts store) {
                 .flatMap(findings -> findings)
                 .sorted(Comparator.comparing(Finding::check))
                 .toList();
+    }
+
+    /** {@link ConditionChecks} reports the state of each member that has answered, with more advice. */
+    private Stream<Finding> health() {
+        return new Health(members.stream().map(MemberFacts::clusterView).toList())
+                .findings()
+                .filter(finding -> finding.check() != Check.STATE
+                        || unheard().contains(finding.subject().name()));
     }
 
     private static Finding answer(MemberFacts member) {

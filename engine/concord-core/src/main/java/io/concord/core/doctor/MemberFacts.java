@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The report of one member about itself and the others.
@@ -22,7 +23,7 @@ public record MemberFacts(
     }
 
     public boolean isLeader() {
-        return clusterView.leader().filter(id()::equals).isPresent();
+        return clusterView.leads();
     }
 
     /**
@@ -50,7 +51,12 @@ public record MemberFacts(
         }
     }
 
-    /** The member's view of the cluster. */
+    /**
+     * The member's view of the cluster.
+     *
+     * @param address of its cluster port; empty if unknown
+     * @param faults those of {@link NodeChecks} that it knows, also of other members
+     */
     public record ClusterView(
             String id,
             String version,
@@ -61,7 +67,46 @@ public record MemberFacts(
             long reachableVoters,
             long memoryBytes,
             long memoryBytesMax,
-            List<Member> members) {
+            List<Member> members,
+            Optional<String> clusterId,
+            String address,
+            List<Fault> faults) {
+        /** For a report between members, which lacks the last three components. */
+        public ClusterView(
+                String id,
+                String version,
+                Duration uptime,
+                Optional<String> leader,
+                long term,
+                long majority,
+                long reachableVoters,
+                long memoryBytes,
+                long memoryBytesMax,
+                List<Member> members) {
+            this(
+                    id,
+                    version,
+                    uptime,
+                    leader,
+                    term,
+                    majority,
+                    reachableVoters,
+                    memoryBytes,
+                    memoryBytesMax,
+                    members,
+                    Optional.empty(),
+                    "",
+                    List.of());
+        }
+
+        Optional<Member> member(String memberId) {
+            return members.stream().filter(one -> one.id().equals(memberId)).findAny();
+        }
+
+        boolean leads() {
+            return leader.equals(Optional.of(id));
+        }
+
         /**
          * Returns the number of voters. Unreachable members count, because only voters are listed while they are unreachable; a
          * voter that lost its disk has {@code voter == false}.
@@ -86,7 +131,18 @@ public record MemberFacts(
             boolean awaitsVote,
             boolean reachable,
             Optional<Long> lagEntries,
-            Optional<String> version) {}
+            Optional<String> version) {
+        /** Returns the end of a message that names the members whose votes are lacking; an empty string if there are none. */
+        public static String absentees(List<Member> members) {
+            return named("missing", members.stream().filter(one -> !one.reachable))
+                    + named("without a vote", members.stream().filter(one -> one.reachable && !one.voter));
+        }
+
+        private static String named(String label, Stream<Member> members) {
+            var ids = members.map(Member::id).toList();
+            return ids.isEmpty() ? "" : "; " + label + ": " + String.join(", ", ids);
+        }
+    }
 
     /**
      * The state of its machine and process.

@@ -69,8 +69,8 @@ class ExaminationTest {
             assertThat(finding.measured().text()).isNotEmpty();
         });
         assertThat(findings.stream().map(Finding::check).distinct())
-                .containsExactlyElementsOf(
-                        EnumSet.complementOf(EnumSet.of(Check.PROTECTION, Check.TOKEN, Check.NAMESPACE)));
+                .containsExactlyElementsOf(EnumSet.complementOf(EnumSet.of(
+                        Check.PROTECTION, Check.TOKEN, Check.NAMESPACE, Check.CLUSTER, Check.PROCESS, Check.PROGRESS)));
     }
 
     @Test
@@ -175,12 +175,13 @@ class ExaminationTest {
     }
 
     @Test
-    void an_unknown_lag_is_no_finding() {
+    void an_unknown_lag_is_a_fault() {
         var unknown = new Member("n3", true, false, true, Optional.empty(), Optional.empty());
 
         assertThat(findings(third(member -> member.members.put("n3", unknown)), Check.LAG))
+                .filteredOn(finding -> finding.fault().isPresent())
                 .extracting(Finding::subject)
-                .containsExactly(Subject.of("n1"), Subject.of("n2"));
+                .containsExactly(Subject.of("n3"));
     }
 
     @ParameterizedTest
@@ -354,5 +355,21 @@ class ExaminationTest {
                 .containsExactly(
                         "mail uses a token, which has expired at 2026-01-01T00:00:00Z",
                         "shop uses the token t1, which expires in 3 d, at 2026-01-04T00:00:00Z");
+    }
+
+    @Test
+    void a_nearly_full_disk_and_a_learner_that_lags_are_only_advice() {
+        var learner = new Member("n4", false, false, true, Optional.of(50_000L), Optional.empty());
+
+        var findings = third(member -> {
+                    member.freeBytes = 1;
+                    member.members.put("n4", learner);
+                })
+                .findings(List.of());
+
+        assertThat(findings)
+                .filteredOn(finding -> finding.verdict() != Verdict.OK)
+                .hasSize(3)
+                .allMatch(finding -> finding.fault().isEmpty());
     }
 }

@@ -2,26 +2,41 @@ package io.concord.server;
 
 import io.concord.server.config.InvalidConfigurationException;
 import io.concord.server.raft.NodeStartException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /**
- * Ends the process of a node that cannot start. Otherwise Open Liberty would keep running without the application, and systemd
+ * Ends the process of a node that cannot start, or has stopped itself. Otherwise Open Liberty would keep running without the application, and systemd
  * would never restart the process.
  */
-final class FailedStart {
+final class ProcessExit {
     /** Exit status if another start would fail, too: the configuration is wrong, or this node must not use its data. */
     private static final int FAILS_AGAIN = 78;
 
     /** Exit status if another start may succeed, for example because a port, a name server or a disk was unavailable. */
     private static final int MAY_PASS = 75;
 
-    private FailedStart() {}
+    /** Open Liberty gives open requests 30 seconds. A broken disk can hold up the stop for ever. */
+    private static final long STOP_SECONDS_MAX = 40;
+
+    private ProcessExit() {}
+
+    static void forRestart() {
+        CompletableFuture.delayedExecutor(STOP_SECONDS_MAX, TimeUnit.SECONDS, Runnable::run)
+                .execute(() -> Runtime.getRuntime().halt(MAY_PASS));
+        exit(MAY_PASS);
+    }
+
+    static void afterFailedStart(Throwable failure) {
+        exit(status(failure));
+    }
 
     /**
      * Exits in another thread and returns at once: before the process ends, the server stops its applications, including this
      * one.
      */
-    static void exit(Throwable failure) {
-        new Thread(() -> System.exit(status(failure)), "concord-exit").start();
+    private static void exit(int status) {
+        new Thread(() -> System.exit(status), "concord-exit").start();
     }
 
     static int status(Throwable failure) {

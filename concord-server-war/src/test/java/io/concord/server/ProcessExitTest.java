@@ -23,15 +23,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The exit status of a node that cannot start. systemd uses it to decide whether to restart the process. */
-class FailedStartTest {
+class ProcessExitTest {
     private static final String SHIPPED = "SHIPPED";
     private static final String UNSAFE = SHIPPED + "<raft.CLIENT/></config>";
 
     @Test
     void a_wrong_configuration_exits_with_78_and_any_other_failure_with_75() {
-        assertThat(FailedStart.status(new InvalidConfigurationException(List.of("wrong"))))
+        assertThat(ProcessExit.status(new InvalidConfigurationException(List.of("wrong"))))
                 .isEqualTo(78);
-        assertThat(FailedStart.status(new UncheckedIOException(new IOException("disk full"))))
+        assertThat(ProcessExit.status(new UncheckedIOException(new IOException("disk full"))))
                 .isEqualTo(75);
     }
 
@@ -71,7 +71,7 @@ class FailedStartTest {
     }
 
     private static int status(NodeConfig config) {
-        return FailedStart.status(catchThrowableOfType(
+        return ProcessExit.status(catchThrowableOfType(
                 NodeStartException.class,
                 () -> new RaftNode(config, Clock.systemUTC(), "test", RaftNode.Times.IGNORED)));
     }
@@ -79,6 +79,6 @@ class FailedStartTest {
     private static int status(TestSettings settings) {
         var refused = catchThrowableOfType(InvalidConfigurationException.class, settings::read);
         assertThat(refused.problems()).isNotEmpty();
-        return FailedStart.status(refused);
+        return ProcessExit.status(refused);
     }
 }

@@ -1,0 +1,44 @@
+package io.concord.server.service;
+
+import io.concord.core.doctor.Fault;
+import io.concord.core.doctor.Health;
+import io.concord.core.doctor.MemberFacts.ClusterView;
+import io.concord.core.doctor.NodeChecks;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The status of a node at one moment, with the facts that {@link Health} needs beyond it.
+ *
+ * @param ownFaults those that this node finds in itself, the most important first
+ */
+public record ClusterHealth(ClusterStatus status, List<Fault> ownFaults, List<Fault> faultsOfOthers) {
+    public static ClusterHealth of(Cluster cluster) {
+        var status = cluster.status();
+        var node = status.node();
+        var own = Stream.of(
+                cluster.failure().map(reason -> NodeChecks.stopped(node, reason)),
+                cluster.standstill().map(time -> NodeChecks.standstill(node, time)),
+                cluster.obstacle().map(obstacle -> NodeChecks.cannotCatchUp(node, obstacle)),
+                status.leader()
+                        .flatMap(leader -> NodeChecks.catchingUp(
+                                node, status.lag(), cluster.readyLagEntriesMax(), status.confirmed())),
+                cluster.alarm().map(alarm -> NodeChecks.statesDiffer(node, alarm)));
+        return new ClusterHealth(status, own.flatMap(Optional::stream).toList(), cluster.faultsOfOthers());
+    }
+
+    ClusterView view() {
+        return status.view(
+                Stream.concat(ownFaults.stream(), faultsOfOthers.stream()).toList());
+    }
+
+    public List<Fault> faults() {
+        return new Health(List.of(view())).faults();
+    }
+
+    /** Returns why this node should get no requests. */
+    public Optional<Fault> unready() {
+        return new Health(List.of(view())).unready(status.node());
+    }
+}
