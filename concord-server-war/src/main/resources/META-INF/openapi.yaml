@@ -7297,6 +7297,10 @@ components:
         commitIndex: { $ref: '#/components/schemas/Count' }
         appliedIndex: { $ref: '#/components/schemas/Count' }
         lastIndex: { $ref: '#/components/schemas/Count' }
+        snapshotIndex:
+          description: Last index of the Raft log in the latest snapshot of this node; 0 if it has none
+          type: integer
+          format: int64
         revision: { $ref: '#/components/schemas/Count' }
         entries: { $ref: '#/components/schemas/Count' }
         bytes: { $ref: '#/components/schemas/Count' }

@@ -10,6 +10,11 @@ import java.util.Optional;
 public interface Cluster {
     ClusterStatus status();
 
+    /** Returns the last index of the Raft log in this node's latest snapshot; 0 if it has none. */
+    default long snapshotIndex() {
+        return 0;
+    }
+
     /**
      * Returns the memory limit of the state in bytes: the smallest limit among the members that reported recently. A member whose
      * disk is nearly full allows less than the state has.

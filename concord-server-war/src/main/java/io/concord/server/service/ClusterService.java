@@ -33,6 +33,11 @@ public final class ClusterService {
         return ClusterHealth.of(cluster);
     }
 
+    /** See {@link Cluster#snapshotIndex}. */
+    public long snapshotIndex() {
+        return cluster.snapshotIndex();
+    }
+
     /** Returns whether the caller may see how many entries the store holds. */
     public boolean mayCount(Caller caller) {
         return access.allows(caller, log.localView().rules(), List.of(Permission.everything(Verb.READ)));

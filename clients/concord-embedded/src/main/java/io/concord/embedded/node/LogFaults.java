@@ -70,6 +70,11 @@ final class LogFaults {
             }
 
             @Override
+            public long snapshotIndex() {
+                return cluster.snapshotIndex();
+            }
+
+            @Override
             public Optional<String> failure() {
                 return cluster.failure();
             }

@@ -50,7 +50,8 @@ public class ClusterResource extends StoreResource {
     @GET
     @Path("status")
     public Response status() {
-        return json(StatusJson.described(seen(), cluster.mayCount(caller())));
+        return json(
+                StatusJson.described(seen(), cluster.mayCount(caller())).add("snapshotIndex", cluster.snapshotIndex()));
     }
 
     @GET

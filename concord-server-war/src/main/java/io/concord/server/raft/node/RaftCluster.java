@@ -179,6 +179,11 @@ final class RaftCluster implements Cluster, Quorum {
                 members(now, local));
     }
 
+    @Override
+    public long snapshotIndex() {
+        return replica.get().snapshotIndex();
+    }
+
     MemberReport localReport() {
         var view = keyspace.view();
         var now = replica.get();
