@@ -124,7 +124,7 @@
               <Bundle-SymbolicName>io.concord.jcache</Bundle-SymbolicName>
               <Bundle-Name>${project.name}</Bundle-Name>
               <Bundle-Version>${parsedVersion.osgiVersion}</Bundle-Version>
-              <Export-Package>io.concord.client;version="${parsedVersion.osgiVersion}",io.concord.client.config;version="${parsedVersion.osgiVersion}",io.concord.jcache;version="${parsedVersion.osgiVersion}",io.concord.jcache.api;version="${parsedVersion.osgiVersion}"</Export-Package>
+              <Export-Package>io.concord.client;version="${parsedVersion.osgiVersion}",io.concord.client.config;version="${parsedVersion.osgiVersion}",io.concord.jcache;version="${parsedVersion.osgiVersion}",io.concord.jcache.api;version="${parsedVersion.osgiVersion}",io.concord.telemetry;version="${parsedVersion.osgiVersion}"</Export-Package>
               <Import-Package>${bundle.imports}</Import-Package>
               <Require-Capability>osgi.ee;filter:="(&amp;(osgi.ee=JavaSE)(version=17))",osgi.extender;filter:="(osgi.extender=osgi.serviceloader.registrar)";resolution:=optional</Require-Capability>
               <Provide-Capability>osgi.serviceloader;osgi.serviceloader="javax.cache.spi.CachingProvider";register:="io.concord.jcache.ConcordCachingProvider"</Provide-Capability>
@@ -227,6 +227,7 @@
             <sourceFileInclude>io/concord/client/*.java</sourceFileInclude>
             <sourceFileInclude>io/concord/client/config/*.java</sourceFileInclude>
             <sourceFileInclude>io/concord/jcache/api/*.java</sourceFileInclude>
+            <sourceFileInclude>io/concord/telemetry/*.java</sourceFileInclude>
           </sourceFileIncludes>
           <doclint>all,-missing</doclint>
           <failOnWarnings>true</failOnWarnings>

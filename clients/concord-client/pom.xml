@@ -247,6 +247,7 @@
             <sourceFileInclude>io/concord/client/*.java</sourceFileInclude>
             <sourceFileInclude>io/concord/client/config/*.java</sourceFileInclude>
             <sourceFileInclude>io/concord/jcache/api/*.java</sourceFileInclude>
+            <sourceFileInclude>io/concord/telemetry/*.java</sourceFileInclude>
           </sourceFileIncludes>
           <additionalOptions>-sourcepath '${project.build.sourceDirectory}'</additionalOptions>
         </configuration>

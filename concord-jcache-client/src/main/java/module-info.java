@@ -14,6 +14,7 @@ module io.concord.jcache {
     exports io.concord.jcache;
     exports io.concord.jcache.api;
     exports io.concord.spi;
+    exports io.concord.telemetry;
     // Not API. The adapters may be on the class path, so the export cannot name them.
     exports io.concord.cache.internal;
     // The OpenFeature provider reads flags with the JSON parser.

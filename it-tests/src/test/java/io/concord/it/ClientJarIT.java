@@ -183,7 +183,8 @@ class ClientJarIT {
                             "io.concord.client",
                             "io.concord.client.config",
                             "io.concord.jcache",
-                            "io.concord.jcache.api");
+                            "io.concord.jcache.api",
+                            "io.concord.telemetry");
             assertThat(manifest.getValue("Require-Capability"))
                     .contains("osgi.ee;filter:=\"(&(osgi.ee=JavaSE)(version=17))\"");
             assertThat(manifest.getValue("Provide-Capability"))
@@ -220,7 +221,7 @@ class ClientJarIT {
                     .isNotEmpty()
                     .allMatch(
                             name -> name.matches(
-                                    "io/concord/(cache|client|jcache|settings|spi|transport|core/(format|model|operation|protocol|wire))/.*"),
+                                    "io/concord/(cache|client|jcache|settings|spi|telemetry|transport|core/(format|model|operation|protocol|wire))/.*"),
                             "of the client, or of the contract");
             assertThat(classes.stream()
                             .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
@@ -255,7 +256,8 @@ class ClientJarIT {
                     .isNotEmpty();
             assertThat(pages.stream().map(entry -> entry.getName()).filter(page -> page.matches(".*io/concord/.*html")))
                     .allMatch(
-                            page -> page.matches(".*io/concord/(client|client/config|jcache/api)/(class-use/)?[^/]*"),
+                            page -> page.matches(
+                                    ".*io/concord/(client|client/config|jcache/api|telemetry)/(class-use/)?[^/]*"),
                             "of the public packages");
         }
     }

@@ -1,6 +1,7 @@
 package io.concord.client;
 
 import io.concord.client.internal.call.Waiting;
+import io.concord.telemetry.Telemetry;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
@@ -108,6 +109,11 @@ public interface Concord extends AutoCloseable {
      * @return removes the listener; so does closing the client, without a last call
      */
     Registration onConnectionState(Consumer<ConnectionState> listener);
+
+    /** Returns the place to attach listeners for the operations of this client, and for the cluster. */
+    default Telemetry telemetry() {
+        throw new UnsupportedOperationException(getClass().getName() + " has no telemetry");
+    }
 
     /**
      * Ends everything that this client keeps alive, and the connection: watches, candidacies, registered instances, leases and

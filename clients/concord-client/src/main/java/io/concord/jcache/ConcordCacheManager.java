@@ -32,6 +32,7 @@ import io.concord.settings.SettingLayer;
 import io.concord.spi.EmbeddedLink;
 import io.concord.spi.Failures;
 import io.concord.spi.Suspendable;
+import io.concord.telemetry.Telemetry;
 import io.concord.transport.HttpStoreConnection;
 import java.lang.ref.WeakReference;
 import java.lang.reflect.Type;
@@ -479,6 +480,11 @@ final class ConcordCacheManager implements EngineManager, ConcordCaches, Embedde
             forgetNearEntries();
             reconnect.run();
         };
+    }
+
+    @Override
+    public Telemetry telemetry() {
+        return environment.connection().telemetry();
     }
 
     void reportTo(Reporter given) {

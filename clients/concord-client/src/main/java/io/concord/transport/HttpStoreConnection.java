@@ -13,6 +13,7 @@ import io.concord.settings.EmbeddedAddress;
 import io.concord.spi.EmbeddedLink;
 import io.concord.spi.NoClusterException;
 import io.concord.spi.Suspendable;
+import io.concord.telemetry.Telemetry;
 import io.concord.transport.http.HostNames;
 import io.concord.transport.http.Tls;
 import io.concord.transport.runtime.ClientThreads;
@@ -63,6 +64,7 @@ public final class HttpStoreConnection implements StoreConnection, Suspendable {
     private final Requests requests;
     private final UnbatchedRequests loans;
     private final LeaderSearch leaderSearch;
+    private final ConnectionTelemetry telemetry;
     private final List<URI> uris;
     private final ExpiryWatch tokens;
     private final TransportEnvironment environment;
@@ -126,6 +128,10 @@ public final class HttpStoreConnection implements StoreConnection, Suspendable {
                 settings.transport().timeout().toNanos());
         loans = new UnbatchedRequests(dispatcher, tokens, exchange, environment);
         leaderSearch = new LeaderSearch(endpoints.all(), dispatcher, tokens, exchange, environment);
+        telemetry = new ConnectionTelemetry(
+                new StatusRequests(endpoints.all(), dispatcher::current, tokens, exchange),
+                threads.listeners(),
+                environment);
     }
 
     /**
@@ -175,6 +181,16 @@ public final class HttpStoreConnection implements StoreConnection, Suspendable {
         return described == null
                 ? StoreConnection.super.newClientName()
                 : described.clientName(ThreadLocalRandom.current().nextLong());
+    }
+
+    @Override
+    public Telemetry telemetry() {
+        return telemetry;
+    }
+
+    @Override
+    public CompletableFuture<Boolean> observeNotice(Namespace cache, CompletableFuture<Boolean> confirmed) {
+        return telemetry.observeNotice(cache, confirmed);
     }
 
     public ReportChannel reports() {
@@ -389,6 +405,10 @@ public final class HttpStoreConnection implements StoreConnection, Suspendable {
      *     operations do
      */
     public CompletableFuture<String> send(Request request) {
+        return telemetry.observe(request, this::sendAlone);
+    }
+
+    private CompletableFuture<String> sendAlone(Request request) {
         if (request.body().length > OperationQueue.REQUEST_BYTES_MAX) {
             var failure = OperationQueue.tooLarge(request.subject(), request.body().length);
             return CompletableFuture.failedFuture(environment.exceptions().apply(failure));
@@ -469,6 +489,7 @@ public final class HttpStoreConnection implements StoreConnection, Suspendable {
     @Override
     public void close() {
         closed = true;
+        telemetry.close();
         watches.forEach(WatchStream::close);
         requests.close();
         dispatcher.close();
@@ -484,12 +505,13 @@ public final class HttpStoreConnection implements StoreConnection, Suspendable {
 
     private CompletionStage<Reply> submit(PendingOperation pending) {
         leaderSearch.onOperation();
+        var stage = telemetry.observe(pending);
         var group = heldBack.get();
         if (group == null) {
             fills.submit(pending);
         } else {
             group.add(pending);
         }
-        return pending.stage();
+        return stage;
     }
 }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Finds the leader's endpoint. Every node serves every request, but the leader saves a hop between nodes. While operations are
  * submitted, asks the current endpoint for the cluster's status, at most every five seconds. Asks the others only if the leader
- * is at none of the endpoints known so far.
+ * is at none of the endpoints known so far. A search also starts the {@link SplitCheck}.
  */
 final class LeaderSearch {
     static final long EACH_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -32,6 +32,7 @@ final class LeaderSearch {
     private final TransportEnvironment environment;
     private final Map<String, Endpoint> byNode = new ConcurrentHashMap<>();
     private final AtomicLong nextNanos;
+    private final SplitCheck splitCheck;
     private volatile long term;
     private volatile @Nullable Found found;
 
@@ -50,6 +51,8 @@ final class LeaderSearch {
         this.exchange = exchange;
         this.environment = environment;
         this.nextNanos = new AtomicLong(environment.nanoTime().getAsLong());
+        this.splitCheck =
+                new SplitCheck(new StatusRequests(endpoints, dispatcher::current, tokens, exchange), nextNanos.get());
     }
 
     /** Starts a search if one is due. To be called with every operation; mostly just reads a clock. */
@@ -74,6 +77,7 @@ final class LeaderSearch {
     }
 
     private void search() {
+        splitCheck.runIfDue(environment.nanoTime().getAsLong());
         long askedTerm = term;
         var current = dispatcher.current();
         ask(current).thenAccept(leader -> {

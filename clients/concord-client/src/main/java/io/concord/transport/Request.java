@@ -4,6 +4,7 @@ import io.concord.core.protocol.Durations;
 import io.concord.core.protocol.Headers;
 import io.concord.core.protocol.QueryParameters;
 import io.concord.core.protocol.batch.SingleRequest;
+import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -153,6 +154,14 @@ public record Request(
 
     private Request replace(String name, Duration value) {
         return new Request(subject, method, parameter(name).replaceFirst(value.toString()), headers, body, held);
+    }
+
+    /** Returns the namespace in the query. */
+    Optional<String> namespace() {
+        return parameter(QueryParameters.NAMESPACE)
+                .results()
+                .findFirst()
+                .map(found -> URLDecoder.decode(found.group(), StandardCharsets.UTF_8));
     }
 
     /** Matches the value of a query parameter. */

@@ -7,6 +7,7 @@ import io.concord.core.operation.Outcome;
 import io.concord.core.operation.Reply;
 import io.concord.core.protocol.batch.BatchOperation;
 import io.concord.spi.EmbeddedLink;
+import io.concord.telemetry.Telemetry;
 import io.concord.transport.runtime.Timeouts;
 import io.concord.transport.runtime.Timer;
 import java.time.Duration;
@@ -151,6 +152,16 @@ public interface StoreConnection extends AutoCloseable {
     /** Returns the id of the present cluster, as far as it is known. */
     default String clusterId() {
         return "";
+    }
+
+    /** Returns the listeners of this connection. */
+    default Telemetry telemetry() {
+        throw new UnsupportedOperationException(getClass().getName() + " has no telemetry");
+    }
+
+    /** Reports an eviction that begins now as a notice to those listeners. Returns the future for its caller. */
+    default CompletableFuture<Boolean> observeNotice(Namespace cache, CompletableFuture<Boolean> confirmed) {
+        return confirmed;
     }
 
     /** The inverse of {@link #clientStamp}. A stamp of an earlier cluster precedes all invalidations. */

@@ -30,7 +30,8 @@ class ClientArchitectureTest {
                     "io.concord.client",
                     "io.concord.transport",
                     "io.concord.settings",
-                    "io.concord.spi");
+                    "io.concord.spi",
+                    "io.concord.telemetry");
 
     @Test
     void the_client_depends_only_on_the_jdk_the_cache_api_and_the_protocol() {
@@ -63,6 +64,7 @@ class ClientArchitectureTest {
                         "io.concord.settings..",
                         "io.concord.spi..",
                         "io.concord.transport..",
+                        "io.concord.telemetry",
                         "io.concord.client..")
                 .check(CLIENT);
     }

@@ -13,14 +13,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Endpoints in front of one store. They serve each request unless the test has planned another answer. Not thread-safe. */
 final class FakeExchange implements Exchange {
     private final ClusterIdentity cluster = new ClusterIdentity();
     private final FakeStore store;
     private final Map<URI, Deque<Function<byte[], CompletableFuture<Answer>>>> plans = new HashMap<>();
-    private final Map<URI, String> statuses = new HashMap<>();
+    private final Map<URI, Supplier<String>> statuses = new ConcurrentHashMap<>();
     private final List<Post> posts = new ArrayList<>();
     private final List<URI> asked = new ArrayList<>();
     private final List<Optional<String>> tokens = new ArrayList<>();
@@ -67,7 +69,7 @@ final class FakeExchange implements Exchange {
     public CompletableFuture<Answer> status(URI endpoint, Optional<String> token, long timeoutNanos) {
         return CompletableFuture.completedFuture(
                 statuses.containsKey(endpoint)
-                        ? new Answer.Responded(statuses.get(endpoint))
+                        ? new Answer.Responded(statuses.get(endpoint).get())
                         : new Answer.NotServed("no status", false));
     }
 
@@ -118,8 +120,12 @@ final class FakeExchange implements Exchange {
         plan(endpoint, body -> new CompletableFuture<>());
     }
 
+    void planStatus(URI endpoint, Supplier<String> json) {
+        statuses.put(endpoint, json);
+    }
+
     void planStatus(URI endpoint, String node, String leader) {
-        statuses.put(endpoint, "{\"node\":\"" + node + "\",\"status\":\"ok\",\"leader\":\"" + leader + "\"}");
+        planStatus(endpoint, () -> "{\"node\":\"" + node + "\",\"status\":\"ok\",\"leader\":\"" + leader + "\"}");
     }
 
     /** Returns the endpoints in the order of their requests. */

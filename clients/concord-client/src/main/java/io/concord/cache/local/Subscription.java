@@ -162,8 +162,9 @@ public final class Subscription implements AutoCloseable {
      */
     <T> CompletionStage<T> evict(OwnChange change, LongFunction<T> noticed, Supplier<CompletionStage<T>> throughLog) {
         Supplier<CompletionStage<T>> asNotice = () -> {
+            var confirmed = connection.observeNotice(cache.namespace(), change.wasRelayed);
             all.notifier.evict(change);
-            return change.wasRelayed.thenCompose(wasRelayed ->
+            return confirmed.thenCompose(wasRelayed ->
                     wasRelayed ? CompletableFuture.completedFuture(noticed.apply(change.stamp())) : throughLog.get());
         };
         if (all.notifier.isCollecting()) {

@@ -27,6 +27,7 @@ import io.concord.core.operation.DataOutcome;
 import io.concord.settings.ClientSettings;
 import io.concord.spi.EmbeddedLink;
 import io.concord.spi.Suspendable;
+import io.concord.telemetry.Telemetry;
 import io.concord.transport.ClusterState;
 import io.concord.transport.HttpStoreConnection;
 import java.util.Objects;
@@ -114,6 +115,11 @@ public final class ConcordClient implements Concord, EmbeddedLink.Client, Suspen
             remove.run();
             return CompletableFuture.completedFuture(null);
         });
+    }
+
+    @Override
+    public Telemetry telemetry() {
+        return calls.connection().telemetry();
     }
 
     private static ConnectionState stateOf(ClusterState state) {

@@ -1,6 +1,7 @@
 package io.concord.jcache.api;
 
 import io.concord.core.model.Tags;
+import io.concord.telemetry.Telemetry;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Optional;
@@ -77,5 +78,10 @@ public interface ConcordCaches extends CacheManager {
     /** Returns whether this manager uses local values, and none of its open caches fails during an outage. For health checks. */
     default boolean worksWithoutCluster() {
         return false;
+    }
+
+    /** Returns the place to attach listeners for the operations that this manager sends, and for the cluster. */
+    default Telemetry telemetry() {
+        throw new UnsupportedOperationException(getClass().getName() + " has no telemetry");
     }
 }

@@ -126,7 +126,7 @@ public final class ClientThreads implements AutoCloseable {
         return readers;
     }
 
-    /** Returns the factory for the thread of a {@code StateListener}. */
+    /** Returns the factory for the thread of a listener. */
     public ThreadFactory listeners() {
         return listeners;
     }
