@@ -61,7 +61,7 @@ final class DraftEntries {
     /** Replaces all entries without a commit. */
     void restore(Contents restored) {
         contents = restored;
-        invalidations.restore(restored);
+        invalidations.restore(restored, formatLevel());
         gate.replacesAll();
     }
 

@@ -1,5 +1,6 @@
 package io.concord.core.state;
 
+import io.concord.core.format.FormatLevel;
 import io.concord.core.model.CacheKeys;
 import io.concord.core.model.Entry;
 import io.concord.core.model.Key;
@@ -111,9 +112,13 @@ final class DraftInvalidations {
     }
 
     /** Clears the subscribed caches. Clients must open the other ones again. */
-    void restore(Contents restored) {
+    void restore(Contents restored, int formatLevel) {
         for (var space : restored.spaces()) {
-            if (!space.getValue().entries().isEmpty()) {
+            // Members of earlier releases also count plain entries, and all members must reach the same state.
+            boolean staysRelayed = formatLevel < FormatLevel.EIGHTH
+                    ? space.getValue().entries().isEmpty()
+                    : ModeApplier.hasNoEntries(space.getValue());
+            if (!staysRelayed) {
                 leave(space.getKey());
             }
         }

@@ -46,9 +46,13 @@ final class ModeApplier {
 
     private boolean hasNoEntries(Namespace cache) {
         var space = draft.contents().space(cache);
-        return space == null
-                || (space.entries().size() == space.sizes().plain().entries()
-                        && space.in(MARKS).isEmpty());
+        return space == null || hasNoEntries(space);
+    }
+
+    /** Returns whether a namespace has neither shared values nor marks. */
+    static boolean hasNoEntries(Space space) {
+        return space.entries().size() == space.sizes().plain().entries()
+                && space.in(MARKS).isEmpty();
     }
 
     /** Logs the leaving caches whose writers have confirmed this stamp. */

@@ -4,11 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.concord.core.Golden;
 import io.concord.core.Samples;
+import io.concord.core.backup.BackupRecord;
+import io.concord.core.backup.SampleBackup;
+import io.concord.core.command.Administration;
+import io.concord.core.command.AdministrationOutcome;
 import io.concord.core.command.Command;
 import io.concord.core.format.FormatLevel;
 import io.concord.core.model.Evictable;
 import io.concord.core.model.KeyRange;
+import io.concord.core.model.Lifetime;
 import io.concord.core.model.Namespace;
+import io.concord.core.model.NamespaceSettings;
 import io.concord.core.operation.DataOperation;
 import io.concord.core.operation.DataOutcome;
 import io.concord.core.operation.Invalidated;
@@ -26,6 +32,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A cache is relayed only while all of its users take notices. */
@@ -130,6 +137,23 @@ class CacheModesTest {
         assertThat(snapshot()).isEqualTo(golden.bytes());
         assertThat(subscriptions().isRelayed(pages)).isTrue();
         assertThat(subscriptions().dueShare(subscriber -> Long.MAX_VALUE)).isPresent();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"8, currency, true", "7, currency, false", "8, s:tea, false", "8, concord-changing/1, false"})
+    void restored_plain_entries_leave_a_cache_relayed_from_level_8_on(int level, String key, boolean isRelayed) {
+        keyspace.reach(level);
+        List<BackupRecord> records = List.of(
+                new BackupRecord.Space(Namespace.DEFAULT, NamespaceSettings.NONE),
+                new BackupRecord.Space(PRICES, NamespaceSettings.NONE),
+                new BackupRecord.Stored(Samples.entry(key, "1", 1, 1, Lifetime.until(60_000))));
+
+        store.apply(new Administration.BeginRestore(1, 0, true));
+        store.apply(new Administration.RestorePart(1, 0, records));
+        var outcome = store.apply(new Administration.FinishRestore(1, SampleBackup.totals(records)));
+
+        assertThat(outcome).isInstanceOf(AdministrationOutcome.Restored.class);
+        assertThat(subscriptions().isRelayed(PRICES)).isEqualTo(isRelayed);
     }
 
     private void finishLeaving() {

@@ -155,7 +155,7 @@ public final class Notifier implements Relay {
             endsAreReady = CompletableFuture.allOf(endsAreReady, one.end(pending));
         }
         endsAreReady.thenRun(() -> outbox.send(pending));
-        return pending.confirmed.handle((term, failure) -> complete(changes, term, failure));
+        return pending.arrived().handle((term, failure) -> complete(changes, term, failure));
     }
 
     /** A cache that is relayed after the commit is cleared before any instance shares it. */

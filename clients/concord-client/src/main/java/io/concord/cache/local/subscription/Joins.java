@@ -36,7 +36,10 @@ final class Joins {
         this.subscriber = subscriber;
     }
 
-    /** Fails only in an outage, or if the cluster is too old. A cache that cannot join is only slower. */
+    /**
+     * Fails only in an outage, or if the cluster is too old. A cache that cannot join is only slower. A refused token is an outage:
+     * a cache that went on without joining would have to open its namespace in a restored cluster, and would then be logged for a minute.
+     */
     CompletionStage<Boolean> join(SubscriberState asking, List<LeasedValues> wanted) {
         List<LeasedValues> added;
         synchronized (subscriber) {
@@ -110,14 +113,11 @@ final class Joins {
                 })
                 .exceptionallyCompose(failure -> {
                     if (!(Failures.cause(failure) instanceof RefusedException refusal)
-                            || NamespaceOpening.isTooOld(refusal)) {
+                            || NamespaceOpening.isTooOld(refusal)
+                            || Outage.isTemporary(refusal)) {
                         return CompletableFuture.failedFuture(failure);
                     }
-                    if (Outage.isTemporary(refusal)) {
-                        // The application log has one line about a refused token, for all caches.
-                        postpone(added);
-                        return DONE;
-                    }
+
                     if (added.size() == 1 || !refusal.code().equals(ErrorCode.FORBIDDEN.code())) {
                         refuse(added, String.valueOf(refusal.getMessage()));
                         return DONE;
@@ -143,15 +143,12 @@ final class Joins {
         }
     }
 
-    private void postpone(List<LeasedValues> caches) {
+    private void refuse(List<LeasedValues> caches, String reason) {
         synchronized (subscriber) {
             long until = subscriber.connection.nanoTime() + RETRY_NANOS;
             caches.forEach(cache -> refusedUntilNanos.put(cache, until));
         }
-    }
 
-    private void refuse(List<LeasedValues> caches, String reason) {
-        postpone(caches);
         caches.stream()
                 .filter(cache -> !cache.cursor.isUnused)
                 .forEach(cache -> cache.warnOnce(SLOW + ", because it cannot subscribe", reason));
