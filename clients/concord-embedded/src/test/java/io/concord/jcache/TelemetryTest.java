@@ -21,12 +21,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Deque;
 import java.util.List;
-import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
@@ -42,7 +42,7 @@ class TelemetryTest {
     private final EmbeddedConcord store = managers.store;
     private final Concord concord = store.connect();
     private final List<String> seen = new CopyOnWriteArrayList<>();
-    private final AtomicReference<ClusterStatus> status = new AtomicReference<>();
+    private final Deque<ClusterStatus> statuses = new ConcurrentLinkedDeque<>();
 
     @AfterEach
     void close() {
@@ -168,8 +168,10 @@ class TelemetryTest {
     @Test
     void a_token_for_one_namespace_gets_the_size_and_the_snapshot() throws Exception {
         var token = new AtomicReference<>("expired");
-        try (var client =
-                Concord.builder().endpoints(store.endpoint()).token(token::get).connect()) {
+        try (var client = Concord.builder()
+                .endpoints(store.endpoint())
+                .token(() -> String.valueOf(token.get()))
+                .connect()) {
             follow(client);
             await().atMost(PATIENCE)
                     .until(() -> seen.toString().contains(store.endpoint())
@@ -183,10 +185,11 @@ class TelemetryTest {
                     Operator.post(store, "cluster/snapshot", "").get("index").number();
 
             await().atMost(PATIENCE)
-                    .until(() -> status.get() != null
-                            && status.get().store().snapshotIndex().equals(OptionalLong.of(index)));
-            assertThat(status.get().store().memoryBytes()).isGreaterThan(100_000);
-            assertThat(status.get().store().entries()).isEmpty();
+                    .ignoreExceptions()
+                    .untilAsserted(() -> assertThat(statuses.getLast().store().snapshotIndex())
+                            .hasValue(index));
+            assertThat(statuses.getLast().store().memoryBytes()).isGreaterThan(100_000);
+            assertThat(statuses.getLast().store().entries()).isEmpty();
         }
     }
 
@@ -200,7 +203,7 @@ class TelemetryTest {
     void the_first_example_feeds_micrometer() {
         var registry = new SimpleMeterRegistry();
         concord.telemetry()
-                .onOperation(operation -> Timer.builder("concord.client.operations")
+                .onOperation(operation -> Timer.builder("store.operations")
                         .tag("kind", operation.kind().name())
                         .tag("namespace", operation.namespace().orElse(""))
                         .tag("outcome", operation.outcome().name())
@@ -211,7 +214,7 @@ class TelemetryTest {
 
         await().atMost(PATIENCE)
                 .ignoreExceptions()
-                .until(() -> registry.get("concord.client.operations")
+                .until(() -> registry.get("store.operations")
                                 .tag("kind", "PUT")
                                 .timer()
                                 .count()
@@ -228,19 +231,17 @@ class TelemetryTest {
             }
         });
         // The example does not show its first status, so a later listener with a longer interval stands for it.
-        var rounds = new AtomicInteger();
         concord.telemetry().onCluster(Duration.ofSeconds(3), new ClusterListener() {
             @Override
             public void onStatus(ClusterStatus now) {
-                status.set(now);
-                rounds.incrementAndGet();
+                statuses.add(now);
             }
         });
-        await().atMost(PATIENCE).until(() -> rounds.get() > 1);
+        await().atMost(PATIENCE).until(() -> statuses.size() > 1);
 
         outage.close();
 
-        awaitSeen("Concord has a new leader: " + status.get().node());
+        awaitSeen("Concord has a new leader: " + statuses.getLast().node());
         assertThat(seen).hasSize(1);
     }
 
@@ -259,7 +260,7 @@ class TelemetryTest {
         client.telemetry().onCluster(OFTEN, new ClusterListener() {
             @Override
             public void onStatus(ClusterStatus now) {
-                status.set(now);
+                statuses.add(now);
             }
 
             @Override
