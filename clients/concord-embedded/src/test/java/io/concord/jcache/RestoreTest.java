@@ -1,12 +1,12 @@
 package io.concord.jcache;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import io.concord.core.backup.BackupReader;
 import io.concord.embedded.EmbeddedConcord;
 import io.concord.jcache.api.ConcordCache;
+import io.concord.jcache.api.ConcordCacheException;
 import io.concord.jcache.api.ConcordCaches;
 import io.concord.jcache.api.TokenSupplier;
 import io.concord.telemetry.OperationEvent.Kind;
@@ -54,8 +54,7 @@ class RestoreTest {
                 refused.add(operation.kind());
             }
         });
-        var evicting = traffic.scheduleWithFixedDelay(
-                () -> catchThrowable(() -> prices.remove("milk")), 0, 5, TimeUnit.MILLISECONDS);
+        var evicting = traffic.scheduleWithFixedDelay(() -> evictMilk(prices), 0, 5, TimeUnit.MILLISECONDS);
 
         replaceCluster();
         // The manager probes once a second, so its lease has ended by then.
@@ -79,6 +78,14 @@ class RestoreTest {
         restore(backup());
 
         awaitSingleEvictions(prices);
+    }
+
+    private static void evictMilk(ConcordCache<Object, Object> prices) {
+        try {
+            prices.remove("milk");
+        } catch (ConcordCacheException expected) {
+            // The cluster is absent, or refuses the token.
+        }
     }
 
     private byte[] backup() throws Exception {
