@@ -37,6 +37,7 @@ class LiveReloadTest {
     private static List<Thread> clientThreads() {
         return Thread.getAllStackTraces().keySet().stream()
                 .filter(thread -> thread.getName().startsWith("concord-")
+                        && !thread.getName().startsWith("concord-embedded-")
                         && !String.valueOf(thread.getContextClassLoader()).contains("ServerClassLoader"))
                 .toList();
     }

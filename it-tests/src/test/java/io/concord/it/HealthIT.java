@@ -121,7 +121,7 @@ class HealthIT {
     }
 
     @Test
-    void a_follower_from_an_old_snapshot_loses_its_vote() throws IOException {
+    void a_follower_from_an_old_snapshot_catches_up() throws IOException {
         var data = cluster.files(victim).data();
         var snapshot = data.resolveSibling("snapshot");
         pauses.pause(victim);
@@ -137,8 +137,9 @@ class HealthIT {
         Files.move(snapshot, data);
         cluster.start(victim);
 
-        eventually(() -> assertThat(cluster.health(victim).reason()).contains("waits for its vote"));
-        requireFault("vote", "waits for its vote", leader, other);
+        cluster.awaitReady(victim, Clusters.START_TIMEOUT);
+        pauses.pause(other);
+        write();
     }
 
     @Test
