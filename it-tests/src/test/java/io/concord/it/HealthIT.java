@@ -73,9 +73,10 @@ class HealthIT {
             assertThat(run(cluster.endpoints(), "doctor").out())
                     .doesNotContainPattern(
                             "(warning|problem) +(cluster|process|leader|quorum|vote|lag|progress|state) ");
-            assertThat(ALL)
-                    .allMatch(id ->
-                            cluster.health(id).isReady() && !client(id).status().containsKey("faults"));
+            for (var id : ALL) {
+                assertThat(cluster.health(id).isReady()).isTrue();
+                assertThat(client(id).status()).doesNotContainKey("faults");
+            }
             assertThat(metric(cluster, leader, "concord_health_faults")).isZero();
         });
     }
@@ -177,7 +178,7 @@ class HealthIT {
     }
 
     @Test
-    void a_second_cluster_among_the_endpoints_fails_the_commands() {
+    void a_second_cluster_among_the_endpoints_fails_the_commands() throws IOException {
         try (var second = Clusters.of(1, "health-second")) {
             second.startAllAndAwaitReady(Clusters.START_TIMEOUT);
 
@@ -229,7 +230,7 @@ class HealthIT {
         return SharedCluster.client(cluster, id, TokenGroup.ADMIN);
     }
 
-    private static double metric(LocalCluster of, String id, String name) {
+    private static double metric(LocalCluster of, String id, String name) throws IOException {
         var lines = Client.text(SharedCluster.client(of, id, TokenGroup.ADMIN).send("GET", "/metrics", null))
                 .lines();
         return Double.parseDouble(lines.filter(line -> line.startsWith(name))
