@@ -157,7 +157,9 @@ class DocumentsTest {
                 .map(key -> key.replaceFirst("^(concord[.]cache[.]caches)[.][a-z]+$", "$1"))
                 .map(key -> key.startsWith("concord.client.caches.") ? "concord.client.caches" : key)
                 .toList();
-        assertThat(settings).as("settings in %s", document).containsAll(named);
+        assertThat(Stream.concat(settings.stream(), settingsOfQuarkus()))
+                .as("settings in %s", document)
+                .containsAll(named);
         // A name that ends in '_' is the prefix of several variables.
         assertThat(all(VARIABLE, document, 0))
                 .as("variables in %s", document)
@@ -374,5 +376,13 @@ class DocumentsTest {
 
     private static List<MatchResult> matches(Pattern pattern, Path document) throws IOException {
         return pattern.matcher(Files.readString(document)).results().toList();
+    }
+
+    /** Returns the settings of the extension, without their prefix {@code quarkus}. */
+    private static Stream<String> settingsOfQuarkus() throws IOException {
+        var source = Modules.folder("concord-quarkus-deployment")
+                .resolve("src/main/java/io/concord/quarkus/deployment/ConcordBuildConfig.java");
+        return all(Pattern.compile("@WithName\\(\"(.+)\"\\)"), source, 1).stream()
+                .map("concord."::concat);
     }
 }
