@@ -7405,7 +7405,7 @@ components:
           type: string
           enum: [degraded, unready]
         text:
-          description: What is wrong, as text for people
+          description: Description of the fault, as text for people
           type: string
     Finding:
       description: The result of one check for one subject

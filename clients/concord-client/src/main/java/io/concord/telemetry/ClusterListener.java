@@ -1,6 +1,6 @@
 package io.concord.telemetry;
 
-/** Gets the status of the cluster and its changes, one call at a time. The first status is no change. */
+/** Gets the status of the cluster and its changes, one call at a time. The first status does not count as a change. */
 public interface ClusterListener {
     /** Gets each status, after the changes that it shows. */
     default void onStatus(ClusterStatus status) {}

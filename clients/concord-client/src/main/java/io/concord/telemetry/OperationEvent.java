@@ -6,13 +6,13 @@ import java.util.Optional;
 /**
  * An operation that has ended. It has neither keys nor values.
  *
- * @param kind what the operation does
+ * @param kind the kind of the operation
  * @param namespace empty if the operation is not bound to one namespace, like a transaction, a lease or a lock
  * @param duration includes the time in the client's queue, all retries, and a wait for a lock
  * @param outcome how the operation has ended
  */
 public record OperationEvent(Kind kind, Optional<String> namespace, Duration duration, Outcome outcome) {
-    /** What an operation does. Later releases can add kinds. */
+    /** The kind of an operation. Later releases can add kinds. */
     public enum Kind {
         /** Reads one entry, or checks that it exists. */
         GET,
@@ -44,11 +44,11 @@ public record OperationEvent(Kind kind, Optional<String> namespace, Duration dur
         EDIT,
     }
 
-    /** How an operation has ended. */
+    /** The result of an operation. */
     public enum Outcome {
         /** The cluster has answered. That includes an absent entry and a condition that does not hold. */
         SUCCEEDED,
-        /** The cluster said no. Nothing has changed. */
+        /** The cluster has refused the operation. Nothing has changed. */
         REFUSED,
         /** Nothing has changed, and a retry is safe. */
         UNAVAILABLE,

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What a client concludes from the statuses of its endpoints. They have no {@code snapshotIndex}, like those of earlier releases. */
+/** Tests the check for two clusters, and the listener for the cluster. The statuses have no {@code snapshotIndex}, like those of earlier releases. */
 class StatusRequestsTest {
     private static final URI H1 = URI.create("https://h1:9443");
     private static final URI H2 = URI.create("https://h2:9443");

@@ -65,7 +65,7 @@ public class Probes {
         return new Result("concord-started", true, Map.of());
     }
 
-    /** Returns why another node would serve better for some seconds. That is no fault. */
+    /** Returns why another node would serve better for some seconds. This does not count as a fault. */
     private String busy() {
         if (warmUp.delaysReadiness()) {
             return "loading the code for requests";

@@ -36,7 +36,7 @@ class StatusCommandTest {
 
         assertThat(status(member("n2", true, true), replaced)).isEqualTo(3);
         assertThat(nodes.err.toString())
-                .contains("'n3' has a new data directory and waits for its vote; stop no other member");
+                .contains("'n3' lacks its earlier data and waits for its vote; stop no other member");
     }
 
     private int status(String second, String... others) {

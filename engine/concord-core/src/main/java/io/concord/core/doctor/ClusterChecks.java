@@ -135,8 +135,8 @@ final class ClusterChecks {
                 .asFault(
                         Severity.UNREADY,
                         "member '" + member.id()
-                                + "' has a new data directory and waits for its vote; stop no other member."
-                                + " If this lasts, and no second process has its id, run 'concord member replace "
+                                + "' lacks its earlier data and waits for its vote; stop no other member."
+                                + " If this lasts with a new disk, and no second process has its id, run 'concord member replace "
                                 + member.id() + "'");
     }
 

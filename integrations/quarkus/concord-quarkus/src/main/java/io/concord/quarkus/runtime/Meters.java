@@ -7,7 +7,7 @@ import io.quarkus.runtime.metrics.MetricsFactory;
 import java.time.Duration;
 import javax.cache.management.CacheStatisticsMXBean;
 
-/** Publishes the meters of one cache. The first four have the names of Caffeine's, so that dashboards keep working. */
+/** Publishes the meters of one cache. Gets, puts, evictions and size have the same names as with Caffeine, so that dashboards keep working. */
 record Meters(MetricsFactory factory, QuarkusCache cache) {
     void publish() {
         var manager = cache.entries.getCacheManager().unwrap(ConcordCaches.class);
