@@ -29,6 +29,10 @@ import java.util.Optional;
 
 /** Reads the facts of a member from its answers to {@code /v1/cluster/status} and {@code /v1/cluster/diagnosis}. */
 final class FactsJson {
+    /** The report shows these members of the status, so none may be missing. */
+    private static final List<String> FIGURES =
+            List.of("uptimeMillis", "term", "majority", "reachableVoters", "memoryBytes", "memoryBytesMax");
+
     record Facts(MemberFacts member, StoreFacts store) {}
 
     private FactsJson() {}
@@ -42,6 +46,8 @@ final class FactsJson {
      */
     static Facts read(URI endpoint, StatusView status, JsonObject diagnosis, Instant asked, double elapsedMillis) {
         try {
+            FIGURES.forEach(name -> number(status.body(), name));
+            status.body().getString("version");
             var member = new MemberFacts(
                     Optional.of(endpoint),
                     Clocks.of(asked, elapsedMillis, instant(diagnosis, "receivedAt"), instant(diagnosis, "answeredAt")),

@@ -82,12 +82,12 @@ record NextSteps(Path directory, String concord) {
                 : "    " + exports() + "\n" + commands(added, id -> concord + " member add " + id);
         return """
                 Created %s in %s. A new member joins the running cluster, and never founds one.
-                The other folders in this directory now list the new members. Renew your backup of it.
+                The other folders in this directory now list the new members, if you may write to them. Renew your backup of the directory.
 
                 1. %s
                 2. Give each new member a vote:
                 %s
-                3. If another member runs from a copy of its folder, set this line in its concord.env now. It needs no restart:
+                3. If another member runs from a copy, or from another user's folder, set this line in its concord.env now. It needs no restart:
                    CONCORD_CLUSTER_MEMBERS=%s
                 4. Give the new endpoints to your applications, and set this line in copies of %s:
                    default.endpoints=%s

@@ -83,7 +83,11 @@ final class SelfReportFormat {
                 in.i64(),
                 in.i64(),
                 in.i64(),
-                list(in.u16(), () -> member(in)));
+                list(in.u16(), () -> member(in)),
+                // Released members refuse a longer report, so it has no cluster id, address or faults.
+                Optional.empty(),
+                "",
+                List.of());
     }
 
     private static Member member(ByteReader in) {

@@ -76,7 +76,19 @@ class PeerMessageCodecTest {
         return new SelfReport(
                 now,
                 new MemberFacts.ClusterView(
-                        "n2", "0.2.0", Duration.ofDays(2), Optional.of("n3"), 4, 2, 1, 70, 90, members),
+                        "n2",
+                        "0.2.0",
+                        Duration.ofDays(2),
+                        Optional.of("n3"),
+                        4,
+                        2,
+                        1,
+                        70,
+                        90,
+                        members,
+                        Optional.empty(),
+                        "",
+                        List.of()),
                 new MemberFacts.Condition(
                         "17",
                         now.plusMillis(3),

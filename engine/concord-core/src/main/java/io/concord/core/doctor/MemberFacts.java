@@ -71,33 +71,6 @@ public record MemberFacts(
             Optional<String> clusterId,
             String address,
             List<Fault> faults) {
-        /** For a report between members, which lacks the last three components. */
-        public ClusterView(
-                String id,
-                String version,
-                Duration uptime,
-                Optional<String> leader,
-                long term,
-                long majority,
-                long reachableVoters,
-                long memoryBytes,
-                long memoryBytesMax,
-                List<Member> members) {
-            this(
-                    id,
-                    version,
-                    uptime,
-                    leader,
-                    term,
-                    majority,
-                    reachableVoters,
-                    memoryBytes,
-                    memoryBytesMax,
-                    members,
-                    Optional.empty(),
-                    "",
-                    List.of());
-        }
 
         Optional<Member> member(String memberId) {
             return members.stream().filter(one -> one.id().equals(memberId)).findAny();

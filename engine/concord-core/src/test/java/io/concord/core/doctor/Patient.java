@@ -74,7 +74,19 @@ final class Patient {
 
     private MemberFacts facts() {
         var view = new ClusterView(
-                id, version, uptime, leader, 3, 2, reachableVoters, memoryBytes, 1_000, List.copyOf(members.values()));
+                id,
+                version,
+                uptime,
+                leader,
+                3,
+                2,
+                reachableVoters,
+                memoryBytes,
+                1_000,
+                List.copyOf(members.values()),
+                Optional.empty(),
+                "",
+                List.of());
         var condition = new Condition(
                 "17",
                 NOW,
