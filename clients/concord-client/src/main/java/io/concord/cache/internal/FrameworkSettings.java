@@ -23,6 +23,9 @@ public interface FrameworkSettings {
     /** See {@link CacheOptions#FROM_OLD_CACHE}. */
     String FROM_OLD_CACHE = CacheOptions.FROM_OLD_CACHE;
 
+    /** The patterns of the serial filter for Hibernate's keys and entries. */
+    String HIBERNATE_CLASSES = "org.hibernate.cache.**;org.hibernate.query.internal.*";
+
     void accept(Map<String, String> settings);
 
     /** Returns the types of the settings that a framework can give, by their names. */

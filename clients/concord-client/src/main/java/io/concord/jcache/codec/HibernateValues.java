@@ -121,6 +121,11 @@ public final class HibernateValues {
         }
     }
 
+    /** Returns whether bytecode enhancement has added a field. Such a field ties an entity to its session, and has none of its data. */
+    static boolean isEnhancement(Field field) {
+        return field.getName().startsWith("$$_hibernate_");
+    }
+
     /** Reads a field for a copy of a key. With the interceptor of an enhanced entity, the copy would use that entity's id and session. */
     static @Nullable Object forCopy(Field field, Object original) throws IllegalAccessException {
         return field.getName().equals("$$_hibernate_attributeInterceptor") ? null : field.get(original);

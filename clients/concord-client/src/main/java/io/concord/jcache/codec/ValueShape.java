@@ -127,7 +127,7 @@ record ValueShape(
             var value = field.get(object);
             boolean isLost =
                     (value != null && LazyParts.isNotLoaded(value)) || !Objects.deepEquals(value, field.get(copy));
-            if (isLost && !object.equals(copy)) {
+            if (isLost && !HibernateValues.isEnhancement(field) && !object.equals(copy)) {
                 throw new CacheException(
                         object.getClass().getName() + " would not be equal without its transient field "
                                 + field.getName() + "; remove the modifier, or implement Serializable");

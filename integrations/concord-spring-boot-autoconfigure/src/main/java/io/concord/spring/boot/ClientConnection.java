@@ -1,5 +1,6 @@
 package io.concord.spring.boot;
 
+import io.concord.cache.internal.FrameworkSettings;
 import io.concord.client.Concord;
 import io.concord.client.ConcordBuilder;
 import io.concord.jcache.api.ConcordCaches;
@@ -84,7 +85,9 @@ record ClientConnection(
                         .filter(name -> !name.isEmpty())
                         .map(name -> ";" + name + ".**")
                         .collect(Collectors.joining())
-                + (ClassUtils.isPresent(HibernateCaches.REGION_FACTORY, null) ? HibernateCaches.CLASSES : "");
+                + (ClassUtils.isPresent(HibernateCaches.REGION_FACTORY, null)
+                        ? ";" + FrameworkSettings.HIBERNATE_CLASSES
+                        : "");
         return filter.isEmpty() ? Optional.empty() : Optional.of(filter);
     }
 

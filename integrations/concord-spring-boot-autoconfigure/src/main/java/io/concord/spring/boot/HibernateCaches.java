@@ -23,9 +23,6 @@ record HibernateCaches(BeanFactory beans) {
     static final String REGION_FACTORY = "org.hibernate.cache.jcache.internal.JCacheRegionFactory";
     static final String CUSTOMIZER = "org.springframework.boot.hibernate.autoconfigure.HibernatePropertiesCustomizer";
 
-    /** The patterns of the serial filter for Hibernate's keys and entries. */
-    static final String CLASSES = ";org.hibernate.cache.**;org.hibernate.query.internal.*";
-
     private static final String JCACHE = "hibernate.javax.cache.";
     private static final String FACTORY = "hibernate.cache.region.factory_class";
     private static final String OF_CONCORD = "io.concord.jcache.hibernate.ConcordRegionFactory";

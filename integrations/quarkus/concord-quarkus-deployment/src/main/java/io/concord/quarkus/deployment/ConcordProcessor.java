@@ -1,5 +1,6 @@
 package io.concord.quarkus.deployment;
 
+import io.concord.cache.internal.FrameworkSettings;
 import io.concord.quarkus.runtime.CachedMethods;
 import io.concord.quarkus.runtime.Caches;
 import io.concord.quarkus.runtime.CallContexts;
@@ -18,6 +19,8 @@ import io.quarkus.cache.deployment.CacheManagerInfoBuildItem;
 import io.quarkus.cache.runtime.CacheInvalidateAllInterceptor;
 import io.quarkus.cache.runtime.CacheInvalidateInterceptor;
 import io.quarkus.cache.runtime.CacheResultInterceptor;
+import io.quarkus.deployment.Capabilities;
+import io.quarkus.deployment.Capability;
 import io.quarkus.deployment.annotations.BuildStep;
 import io.quarkus.deployment.annotations.BuildSteps;
 import io.quarkus.deployment.annotations.Consume;
@@ -29,8 +32,10 @@ import io.quarkus.deployment.metrics.MetricsFactoryConsumerBuildItem;
 import io.quarkus.smallrye.health.deployment.spi.HealthBuildItem;
 import jakarta.inject.Singleton;
 import java.lang.annotation.Annotation;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jboss.jandex.AnnotationTransformation;
 import org.jboss.jandex.DotName;
@@ -77,14 +82,18 @@ class ConcordProcessor {
     /** Shared values may have the classes of the application's own packages. */
     @BuildStep
     @Record(ExecutionTime.STATIC_INIT)
-    SyntheticBeanBuildItem caches(ConcordRecorder recorder, ApplicationIndexBuildItem application) {
+    SyntheticBeanBuildItem caches(
+            ConcordRecorder recorder, ApplicationIndexBuildItem application, Capabilities capabilities) {
         var allowed = application.getIndex().getKnownClasses().stream()
                 .map(type -> type.name().packagePrefix())
                 .filter(Objects::nonNull)
                 .map(name -> name + ".*")
                 .distinct()
                 .sorted()
-                .toList();
+                .collect(Collectors.toCollection(ArrayList::new));
+        if (capabilities.isPresent(Capability.HIBERNATE_ORM)) {
+            allowed.add(FrameworkSettings.HIBERNATE_CLASSES);
+        }
         return SyntheticBeanBuildItem.configure(Caches.class)
                 .scope(Singleton.class)
                 .supplier(recorder.caches(allowed))

@@ -4,11 +4,11 @@ import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.infrastructure.Infrastructure;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
+import io.vertx.core.impl.ContextInternal;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Executors;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -36,13 +36,18 @@ final class Subscriber {
         }
     }
 
-    /** Keeps the loader of a worker off the event loop. */
+    /** A late loader of a worker gets its own thread. It may block, and all workers may be waiting for it. */
     void runLoader(Runnable loader) {
-        if (mayBlock && context != null && !isCurrent()) {
-            context.executeBlocking(Executors.callable(loader), false);
-        } else {
+        if (!mayBlock || isCurrent()) {
             resume(loader);
+            return;
         }
+        var own = new Thread(
+                context instanceof ContextInternal internal ? () -> internal.dispatch(loader) : loader,
+                "concord-loader");
+        own.setContextClassLoader(thread.getContextClassLoader());
+        own.setDaemon(true);
+        own.start();
     }
 
     /** Starts a read with an executor for its steps. The first step follows the cluster's answer, so no thread waits here for a load. */
