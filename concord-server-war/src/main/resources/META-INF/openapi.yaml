@@ -181,8 +181,8 @@ paths:
       x-concord-role: concord-writer
       description: |-
         - `op=increment` adds `by` to a decimal number. It accepts no conditions (`If-Match`, `If-None-Match`).
-        - `op=touch` changes the time to live or the lease. The revision stays the same. It accepts no `by` and no
-          `initial`.
+        - `op=touch` changes the time to live or the lease. The revision stays the same. It accepts no `by`, `initial` or
+          `window`.
       parameters:
         - $ref: '#/components/parameters/namespaceInQuery'
         - $ref: '#/components/parameters/counterInPath'
@@ -198,6 +198,7 @@ paths:
         - $ref: '#/components/parameters/deadline'
         - $ref: '#/components/parameters/fence'
         - $ref: '#/components/parameters/reason'
+        - $ref: '#/components/parameters/window'
       responses:
         '200': { $ref: '#/components/responses/Sum' }
         '204': { $ref: '#/components/responses/Touched' }
@@ -394,8 +395,8 @@ paths:
       x-concord-role: concord-writer
       description: |-
         - `op=increment` adds `by` to a decimal number. It accepts no conditions (`If-Match`, `If-None-Match`).
-        - `op=touch` changes the time to live or the lease. The revision stays the same. It accepts no `by` and no
-          `initial`.
+        - `op=touch` changes the time to live or the lease. The revision stays the same. It accepts no `by`, `initial` or
+          `window`.
       parameters:
         - $ref: '#/components/parameters/namespaceInQuery'
         - $ref: '#/components/parameters/counterInQuery'
@@ -411,6 +412,7 @@ paths:
         - $ref: '#/components/parameters/deadline'
         - $ref: '#/components/parameters/fence'
         - $ref: '#/components/parameters/reason'
+        - $ref: '#/components/parameters/window'
       responses:
         '200': { $ref: '#/components/responses/Sum' }
         '204': { $ref: '#/components/responses/Touched' }
@@ -865,8 +867,8 @@ paths:
       x-concord-role: concord-writer
       description: |-
         - `op=increment` adds `by` to a decimal number. It accepts no conditions (`If-Match`, `If-None-Match`).
-        - `op=touch` changes the time to live or the lease. The revision stays the same. It accepts no `by` and no
-          `initial`.
+        - `op=touch` changes the time to live or the lease. The revision stays the same. It accepts no `by`, `initial` or
+          `window`.
       parameters:
         - $ref: '#/components/parameters/counterInPath'
         - $ref: '#/components/parameters/op'
@@ -881,6 +883,7 @@ paths:
         - $ref: '#/components/parameters/deadline'
         - $ref: '#/components/parameters/fence'
         - $ref: '#/components/parameters/reason'
+        - $ref: '#/components/parameters/window'
       responses:
         '200': { $ref: '#/components/responses/Sum' }
         '204': { $ref: '#/components/responses/Touched' }
@@ -1047,8 +1050,8 @@ paths:
       x-concord-role: concord-writer
       description: |-
         - `op=increment` adds `by` to a decimal number. It accepts no conditions (`If-Match`, `If-None-Match`).
-        - `op=touch` changes the time to live or the lease. The revision stays the same. It accepts no `by` and no
-          `initial`.
+        - `op=touch` changes the time to live or the lease. The revision stays the same. It accepts no `by`, `initial` or
+          `window`.
       parameters:
         - $ref: '#/components/parameters/counterInQuery'
         - $ref: '#/components/parameters/op'
@@ -1063,6 +1066,7 @@ paths:
         - $ref: '#/components/parameters/deadline'
         - $ref: '#/components/parameters/fence'
         - $ref: '#/components/parameters/reason'
+        - $ref: '#/components/parameters/window'
       responses:
         '200': { $ref: '#/components/responses/Sum' }
         '204': { $ref: '#/components/responses/Touched' }
@@ -3761,6 +3765,15 @@ components:
         format: int64
         default: 1
       example: -2
+    window:
+      name: window
+      in: query
+      description: |-
+        Time to live of the counter if `increment` creates it. An existing counter keeps its time to live. Not allowed together
+        with `ttl` or `lease`.
+      schema:
+        type: string
+      example: 1m
     initial:
       name: initial
       in: query
@@ -7140,6 +7153,7 @@ components:
         original: { type: string, description: "Accepted for a `put`, but ignored" }
         by: { type: integer, format: int64 }
         initial: { type: integer, format: int64 }
+        window: { type: string, description: "For an `increment`: time to live of a new counter" }
         prefix: { type: string }
         from: { type: string }
         to: { type: string }

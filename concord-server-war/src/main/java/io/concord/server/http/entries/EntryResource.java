@@ -56,6 +56,7 @@ public abstract class EntryResource extends StoreResource {
             QueryParameters.OPERATION,
             QueryParameters.BY,
             QueryParameters.INITIAL,
+            QueryParameters.WINDOW,
             QueryParameters.TTL,
             QueryParameters.LEASE);
 
@@ -148,12 +149,12 @@ public abstract class EntryResource extends StoreResource {
                 at,
                 query.number(QueryParameters.BY, 1),
                 query.number(QueryParameters.INITIAL, 0),
-                ExpiryParameters.of(query));
+                ExpiryParameters.ofIncrement(query));
         return store.write(write, increment).thenApply(reply -> responses.incremented(reply, write, at));
     }
 
     private CompletionStage<Response> touch(Query query) {
-        query.refuse(QueryParameters.BY, QueryParameters.INITIAL);
+        query.refuse(QueryParameters.BY, QueryParameters.INITIAL, QueryParameters.WINDOW);
         var write = requests.write(request, query);
         var at = entry(query);
         return store.write(write, new DataOperation.Touch(at, precondition(), ExpiryParameters.of(query)))

@@ -8,6 +8,7 @@ import io.concord.core.protocol.QueryParameters;
 import io.concord.server.http.requests.Query;
 import io.concord.server.service.RequestFailure;
 import java.time.Duration;
+import java.util.function.Predicate;
 
 /**
  * Reads the time to live or the lease that a write asks for: {@code ttl=30s}, {@code ttl=never}, {@code ttl=keep} or {@code
@@ -26,6 +27,21 @@ public final class ExpiryParameters {
         return lease.map(ExpiryParameters::ofLease)
                 .or(() -> ttl.map(ExpiryParameters::ofTtl))
                 .orElse(Expiry.byDefault());
+    }
+
+    /** Like {@link #of}, for an increment, which can also ask for a window. */
+    static Expiry ofIncrement(Query query) {
+        return query.single(QueryParameters.WINDOW)
+                .map(window -> ofWindow(window, name -> query.single(name).isPresent()))
+                .orElseGet(() -> of(query));
+    }
+
+    /** @param isGiven whether the increment has a parameter or member of this name */
+    static Expiry ofWindow(String text, Predicate<String> isGiven) {
+        if (isGiven.test(QueryParameters.TTL) || isGiven.test(QueryParameters.LEASE)) {
+            throw RequestFailure.invalid("an increment takes a window, a ttl or a lease; give only one of them");
+        }
+        return Expiry.keptOr(Expiry.after(ttlMillis(QueryParameters.WINDOW, text)));
     }
 
     public static Expiry ofTtl(String text) {

@@ -48,6 +48,7 @@ final class TransactionJson {
     private static final Set<String> NUMERIC = Set.of(KEY, NAMESPACE, "target", "relation", "operand");
     private static final String REVISION = "revision";
     private static final String EXPIRES = "expires";
+    private static final String WINDOW = "window";
 
     /**
      * Members of a put. The last seven are those that a list returns for an entry, so that the entry can be written back as it was
@@ -158,7 +159,7 @@ final class TransactionJson {
             case "delete" -> delete(known(object, where, Set.of("op", KEY, NAMESPACE, "returnPrevious")));
             case "touch" -> touch(known(object, where, Set.of("op", KEY, NAMESPACE, "ttl", "lease")));
             case "increment" ->
-                increment(known(object, where, Set.of("op", KEY, NAMESPACE, "by", "initial", "ttl", "lease")));
+                increment(known(object, where, Set.of("op", KEY, NAMESPACE, "by", "initial", WINDOW, "ttl", "lease")));
             case "get" -> new DataOperation.Get(name(known(object, where, Set.of("op", KEY, NAMESPACE))));
             case "range" -> range(known(object, where, Set.of("op", NAMESPACE, "prefix", "from", "to", "limit")));
             case "delete-range" ->
@@ -227,6 +228,9 @@ final class TransactionJson {
     }
 
     private static Expiry expiry(JsonObject object) {
+        if (object.containsKey(WINDOW)) {
+            return ExpiryParameters.ofWindow(JsonMembers.string(object, WINDOW), object::containsKey);
+        }
         if (object.containsKey("ttl") && object.containsKey("lease")) {
             throw RequestFailure.invalid("an entry can have a ttl or a lease, not both");
         }

@@ -35,6 +35,9 @@ public final class QueryParameters {
     /** Value before an increment if the key does not exist. Default: 0. */
     public static final String INITIAL = "initial";
 
+    /** Time to live of a counter that an increment creates. An existing counter keeps its own. */
+    public static final String WINDOW = "window";
+
     /** The common prefix of all keys in a range. */
     public static final String PREFIX = "prefix";
 
