@@ -42,6 +42,9 @@ final class Patient {
     Instant keysReadAt = NOW;
     List<ExpiringToken> expiringTokens = List.of();
     List<String> gaps = List.of();
+    Optional<String> clusterId = Optional.empty();
+    String address = "";
+    List<Fault> faults = List.of();
 
     private final String id;
 
@@ -84,9 +87,9 @@ final class Patient {
                 memoryBytes,
                 1_000,
                 List.copyOf(members.values()),
-                Optional.empty(),
-                "",
-                List.of());
+                clusterId,
+                address,
+                faults);
         var condition = new Condition(
                 "17",
                 NOW,
