@@ -101,7 +101,14 @@ public final class WatchCommand extends RemoteCommand {
         switch (event.type()) {
             case "progress" -> {}
             case "end" -> end(JsonValues.object(event.data()));
-            case "cut" -> terminal().warn("this client read too slowly; the watch continues");
+            case "cut" ->
+                terminal()
+                        .warn(
+                                JsonValues.object(event.data())
+                                                .getString("reason", "")
+                                                .equals("compacted")
+                                        ? "the node no longer has the next changes; reconnecting"
+                                        : "this client read too slowly; the watch continues");
             default -> {
                 if (isJson()) {
                     stream(event.data());

@@ -1,6 +1,5 @@
 package io.concord.server.service.watch;
 
-import io.concord.core.state.Commit;
 import io.concord.core.state.KeyspaceView;
 import java.util.HashSet;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -122,9 +121,9 @@ final class Dispatcher implements AutoCloseable {
         if (index.isEmpty() || dispatched >= view.revision()) {
             return 0;
         }
-        if (dispatched + 1 < view.recentCommits().oldestRevision()) {
-            // Too far behind to know which watchers are concerned. Each searches the recent commits, and finds
-            // that some are missing.
+        if (dispatched + 1 < view.retainedCommits().oldestRevision()) {
+            // Too far behind to know which watchers are concerned. Each searches the recent commits, and is cut
+            // if it needs a missing one.
             index.forEach(watcher -> {
                 watcher.backlog().addEverything();
                 wake.accept(watcher);
@@ -132,14 +131,15 @@ final class Dispatcher implements AutoCloseable {
             dispatched = view.revision();
             return 0;
         }
-        return dispatch(view.recentCommits().from(dispatched + 1));
+        return dispatch(view);
     }
 
-    private int dispatch(Iterable<Commit> commits) {
+    private int dispatch(KeyspaceView view) {
         var concerned = new HashSet<WatchGroup>();
         var looked = 0;
         var last = dispatched;
-        for (var commit : commits) {
+        while (last < view.revision()) {
+            var commit = view.retainedCommits().at(last + 1);
             for (var event : commit) {
                 index.find(event, group -> {
                     if (group.note(event, commit.revision())) {

@@ -1,7 +1,7 @@
 package io.concord.server.service.watch;
 
 import io.concord.core.model.ChangeEvent;
-import io.concord.core.state.Commit;
+import io.concord.core.model.KeyRange;
 import io.concord.core.state.KeyspaceView;
 import java.io.IOException;
 import java.util.Iterator;
@@ -30,6 +30,7 @@ final class Pump {
     }
 
     private final Watcher watcher;
+    private final KeyRange keys;
     private final Supplier<KeyspaceView> newest;
     private final LongSupplier dispatched;
     private final Consumer<CutReason> cuts;
@@ -41,6 +42,7 @@ final class Pump {
     /** @param dispatched returns the revision up to which the watcher has been woken for everything that concerns it */
     Pump(Watcher watcher, Supplier<KeyspaceView> newest, LongSupplier dispatched, Consumer<CutReason> cuts) {
         this.watcher = watcher;
+        this.keys = watcher.filter().selection().range();
         this.newest = newest;
         this.dispatched = dispatched;
         this.cuts = cuts;
@@ -96,11 +98,11 @@ final class Pump {
             if (isForgotten(watcher.next())) {
                 return cut();
             }
-            for (var commit : view.recentCommits().from(watcher.next())) {
+            while (watcher.next() <= view.revision()) {
                 if (isEnough()) {
                     return Result.MORE;
                 }
-                send(commit);
+                send(watcher.next());
             }
             return Result.DONE;
         }
@@ -117,7 +119,7 @@ final class Pump {
                 if (isEnough()) {
                     return Result.MORE;
                 }
-                send(view.recentCommits().at(revision));
+                send(revision);
             }
             return Result.DONE;
         }
@@ -137,14 +139,16 @@ final class Pump {
         }
 
         private boolean isForgotten(long revision) {
-            return revision < view.recentCommits().oldestRevision();
+            return revision
+                    < view.retainedCommits().oldestRevision(watcher.filter().namespace(), keys);
         }
 
         private boolean isEnough() {
             return bytes >= STEP_BYTES || commits >= STEP_COMMITS;
         }
 
-        private void send(Commit commit) throws IOException {
+        private void send(long revision) throws IOException {
+            var commit = view.retainedCommits().at(revision, watcher.filter().namespace(), keys);
             commits++;
             var events = new Matching(commit.iterator(), watcher.filter());
             if (events.hasNext()) {

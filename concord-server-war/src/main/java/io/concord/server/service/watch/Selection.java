@@ -1,16 +1,25 @@
 package io.concord.server.service.watch;
 
 import io.concord.core.model.Key;
+import io.concord.core.model.KeyRange;
 
 /** The keys of a namespace that are watched. */
 public sealed interface Selection {
     boolean contains(Key key);
+
+    /** Returns a range that contains the selected keys. */
+    KeyRange range();
 
     /** Selects a single key. */
     record OneKey(Key key) implements Selection {
         @Override
         public boolean contains(Key other) {
             return key.equals(other);
+        }
+
+        @Override
+        public KeyRange range() {
+            return KeyRange.prefix(key.text());
         }
     }
 
@@ -19,6 +28,11 @@ public sealed interface Selection {
         @Override
         public boolean contains(Key key) {
             return key.text().startsWith(prefix);
+        }
+
+        @Override
+        public KeyRange range() {
+            return KeyRange.prefix(prefix);
         }
     }
 }

@@ -78,14 +78,15 @@ public final class WatchService {
                 && access.allows(caller, local.rules(), request.permissions())) {
             return CompletableFuture.completedFuture(local)
                     .thenApply(view -> access.admit(caller, view, request.permissions()))
-                    .thenApply(view -> beginning(caller, request, requireKnown(asked.getAsLong(), view), view));
+                    .thenApply(view ->
+                            beginning(caller, request, requireKnown(asked.getAsLong(), request.filter(), view), view));
         }
         return log.linearizableView(deadline)
                 .thenApply(view -> access.admit(caller, view, request.permissions()))
                 .thenApply(view -> beginning(
                         caller,
                         request,
-                        asked.isEmpty() ? view.revision() + 1 : requireKnown(asked.getAsLong(), view),
+                        asked.isEmpty() ? view.revision() + 1 : requireKnown(asked.getAsLong(), request.filter(), view),
                         view));
     }
 
@@ -96,12 +97,13 @@ public final class WatchService {
                         caller, access, request.permissions(), view.rules().revision()));
     }
 
-    private static long requireKnown(long revision, KeyspaceView view) {
+    private static long requireKnown(long revision, WatchFilter filter, KeyspaceView view) {
         if (revision > view.revision() + 1) {
             throw RequestFailure.invalid("revision " + revision + " is in the future; the store is at "
                     + view.revision() + ", and a watch can begin at the next revision at the latest");
         }
-        var oldest = view.recentCommits().oldestRevision();
+        var oldest = view.retainedCommits()
+                .oldestRevision(filter.namespace(), filter.selection().range());
         if (revision < oldest) {
             throw new CompactedException(revision, oldest);
         }

@@ -6,13 +6,14 @@ import io.concord.core.model.Entry;
 import io.concord.core.model.EntryName;
 import io.concord.core.model.Key;
 import io.concord.core.model.Namespace;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 
-/** All changes of one revision of the store, in the order in which they were made; never empty. Immutable. */
+/** All changes of one revision of the store, in the order in which they were made. Immutable. */
 public final class Commit implements Iterable<ChangeEvent> {
     private final long revision;
     private final Author author;
@@ -56,7 +57,7 @@ public final class Commit implements Iterable<ChangeEvent> {
     public Iterator<ChangeEvent> iterator() {
         var parts = changes.iterator();
         return new Iterator<>() {
-            private Iterator<ChangeEvent> part = parts.next().events();
+            private Iterator<ChangeEvent> part = Collections.emptyIterator();
 
             @Override
             public boolean hasNext() {
@@ -91,6 +92,11 @@ public final class Commit implements Iterable<ChangeEvent> {
         changes.stream()
                 .filter(change -> change.count() > 0)
                 .forEach(change -> action.accept(change.events().next(), change.count()));
+    }
+
+    /** Returns a placeholder for {@link RetainedCommits}. No other commit is empty. */
+    Commit withoutEvents() {
+        return new Commit(revision, author, writtenMillis, List.of());
     }
 
     List<CommitPart> changes() {

@@ -25,7 +25,7 @@ final class Draft {
     private Restores restores;
     private @Nullable PendingRestore restored;
     private Tokens tokens;
-    private RecentCommits recentCommits;
+    private RetainedCommits retained;
     private History history;
 
     Draft(KeyspaceView before, Moment moment) {
@@ -37,7 +37,7 @@ final class Draft {
         this.rules = before.rules();
         this.restores = before.state().restores();
         this.tokens = before.state().tokens();
-        this.recentCommits = before.recentCommits();
+        this.retained = before.retainedCommits();
         this.history = before.state().history();
     }
 
@@ -61,7 +61,7 @@ final class Draft {
 
     /** Drops the old values of an entry from the history and from the recent commits. Returns the number of dropped versions. */
     long purge(EntryName name) {
-        recentCommits = recentCommits.without(name);
+        retained = new RetainedCommits(retained.recent().without(name));
         return changeHistory(retention -> retention.purge(name));
     }
 
@@ -132,8 +132,8 @@ final class Draft {
         entries.restore(restore.contents());
         leases = restore.leases();
         history = restore.historyAfter(history, now().millis());
-        recentCommits =
-                RecentCommits.startingAt(before.state().bounds(), restore.head().revision() + 1);
+        retained = new RetainedCommits(
+                RecentCommits.startingAt(before.state().bounds(), restore.head().revision() + 1));
         restored = restore;
     }
 
@@ -182,6 +182,8 @@ final class Draft {
     KeyspaceView finish(List<Commit> commits, RequestMemory requests, long clockMillis, long timeMillis) {
         // The clock must not be behind the time at which a restored entry was written.
         long clock = restored == null ? clockMillis : Math.max(clockMillis, restored.writtenMillis());
+        long bytes = contents().memoryBytes() + restores.memoryBytes();
+        var withCommit = commits.isEmpty() ? retained : retained.with(commits.get(0), bytes, timeMillis);
         return new KeyspaceView(new State(
                 contents(),
                 leases,
@@ -189,7 +191,7 @@ final class Draft {
                 rules,
                 tokens,
                 requests,
-                commits.isEmpty() ? recentCommits : recentCommits.with(commits.get(0)),
+                withCommit.released(bytes, timeMillis),
                 commits.isEmpty() ? history : Recording.of(history, commits.get(0), moment, contents()),
                 revision(),
                 clock,

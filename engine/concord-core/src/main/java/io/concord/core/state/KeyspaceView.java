@@ -72,12 +72,17 @@ public final class KeyspaceView {
 
     /**
      * Returns the entries of a key range as they were after a revision. Undoes all commits since then, so that older revisions
-     * cost more. Empty if the recent commits do not reach back that far or the revision is in the future.
+     * cost more. Empty if the retained commits do not reach back that far or the revision is in the future.
      */
     public Optional<EntryRange> rangeAt(Namespace namespace, KeyRange keys, long atRevision) {
-        return Optional.ofNullable(
-                        state.recentCommits().rewind(namespace, entries(namespace), state.revision(), atRevision))
-                .map(entries -> EntryRange.of(entries, keys));
+        if (atRevision + 1 < retainedCommits().oldestRevision(namespace, keys) || atRevision > revision()) {
+            return Optional.empty();
+        }
+        var entries = entries(namespace);
+        for (long undone = revision(); undone > atRevision; undone--) {
+            entries = retainedCommits().at(undone, namespace, keys).undo(namespace, entries);
+        }
+        return Optional.of(EntryRange.of(entries, keys));
     }
 
     /** Returns the namespaces in ascending order of their names. */
@@ -208,6 +213,15 @@ public final class KeyspaceView {
     /** Returns the newest commits. */
     public RecentCommits recentCommits() {
         return state.recentCommits();
+    }
+
+    public RetainedCommits retainedCommits() {
+        return state.commits();
+    }
+
+    /** Returns whether the cluster has reached a {@link FormatLevel}, so that no member is of an earlier release. */
+    public boolean hasReached(int level) {
+        return state.history().level() >= level;
     }
 
     /** Returns the revision of the store, which each commit raises. 0 is the empty store. */

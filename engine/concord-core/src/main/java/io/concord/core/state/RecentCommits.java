@@ -1,11 +1,7 @@
 package io.concord.core.state;
 
 import io.concord.core.history.Scope;
-import io.concord.core.model.Entry;
 import io.concord.core.model.EntryName;
-import io.concord.core.model.Key;
-import io.concord.core.model.Namespace;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The newest commits of the store without gaps, as many as the bounds allow. They are part of the state: they are the same on
@@ -81,22 +77,8 @@ public final class RecentCommits {
         return grown;
     }
 
-    /**
-     * Returns the entries of a namespace as they were after a revision; null if the commits do not reach back that far or the
-     * revision is in the future.
-     *
-     * @param newest the entries after the newest revision
-     */
-    @Nullable PersistentMap<Key, Entry> rewind(
-            Namespace namespace, PersistentMap<Key, Entry> newest, long newestRevision, long revision) {
-        if (revision + 1 < oldestRevision() || revision > newestRevision) {
-            return null;
-        }
-        var entries = newest;
-        for (long undone = newestRevision; undone > revision; undone--) {
-            entries = at(undone).undo(namespace, entries);
-        }
-        return entries;
+    Bounds bounds() {
+        return bounds;
     }
 
     /** Drops the newest commit that has changed an entry, and all commits before it. */

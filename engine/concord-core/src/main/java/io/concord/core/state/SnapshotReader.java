@@ -70,7 +70,7 @@ final class SnapshotReader {
                 rules,
                 tokens,
                 requests,
-                recentCommits,
+                new RetainedCommits(recentCommits),
                 history,
                 header.revision(),
                 header.clockMillis(),

@@ -13,7 +13,7 @@ record State(
         Rules rules,
         Tokens tokens,
         RequestMemory requests,
-        RecentCommits recentCommits,
+        RetainedCommits commits,
         History history,
         long revision,
         long clockMillis,
@@ -29,7 +29,7 @@ record State(
                 Rules.NONE,
                 Tokens.NONE,
                 RequestMemory.empty(bounds),
-                RecentCommits.startingAt(bounds, 1),
+                new RetainedCommits(RecentCommits.startingAt(bounds, 1)),
                 History.NONE,
                 0,
                 0,
@@ -52,7 +52,7 @@ record State(
                 rules,
                 tokens,
                 RequestMemory.forgottenUpTo(bounds(), requests.forgottenUpToMillis()),
-                RecentCommits.startingAt(bounds(), revision + 1),
+                new RetainedCommits(RecentCommits.startingAt(bounds(), revision + 1)),
                 History.empty(history.level(), history.bytesMax()),
                 revision,
                 clockMillis,
@@ -60,6 +60,10 @@ record State(
                 restores.without(),
                 invalidations,
                 loans);
+    }
+
+    RecentCommits recentCommits() {
+        return commits.recent();
     }
 
     Bounds bounds() {
@@ -89,7 +93,7 @@ record State(
                 rules,
                 tokens,
                 requests,
-                recentCommits,
+                commits,
                 otherHistory,
                 revision,
                 laterClockMillis,

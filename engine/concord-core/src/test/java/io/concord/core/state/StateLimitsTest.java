@@ -351,7 +351,7 @@ class StateLimitsTest {
                 rules,
                 Tokens.NONE,
                 RequestMemory.empty(Bounds.STANDARD),
-                RecentCommits.startingAt(Bounds.STANDARD, 2),
+                new RetainedCommits(RecentCommits.startingAt(Bounds.STANDARD, 2)),
                 History.NONE,
                 1,
                 0,
