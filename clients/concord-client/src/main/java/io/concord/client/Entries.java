@@ -222,7 +222,7 @@ public interface Entries<V> {
     /**
      * Keeps a copy of the entries whose keys begin with a prefix, and passes it to an observer: before this method returns, and
      * after each change. The copy is immutable, in the order of the keys. It is complete again after any interruption, so an
-     * observer does not have to deal with gaps. Use it for up to some thousand entries.
+     * observer does not have to deal with gaps. The copies share their memory, so a change costs little even among many entries.
      *
      * @throws RefusedException if the caller may not read these entries, or if the namespace does not exist
      */

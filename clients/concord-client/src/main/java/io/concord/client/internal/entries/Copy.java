@@ -3,16 +3,13 @@ package io.concord.client.internal.entries;
 import io.concord.client.ConcordException;
 import io.concord.client.Entry;
 import io.concord.client.internal.call.Waiting;
-import io.concord.core.model.Key;
 import io.concord.transport.StoreConnection;
 import io.concord.transport.WatchObserver;
 import io.concord.transport.WatchedEvent;
 import java.time.Duration;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -30,7 +27,7 @@ final class Copy<V> implements WatchObserver {
     private final Consumer<Map<String, Entry<V>>> observer;
     private final CompletableFuture<Void> complete = new CompletableFuture<>();
     private final CountDownLatch ended = new CountDownLatch(1);
-    private final TreeMap<Key, Entry<V>> entries = new TreeMap<>();
+    private SortedEntries<Entry<V>> entries = new SortedEntries<>();
     private volatile StoreConnection.Subscription subscription = () -> {};
 
     /** The revision at which the entries were read. */
@@ -89,8 +86,10 @@ final class Copy<V> implements WatchObserver {
         while (!isEnded()) {
             try {
                 var whole = Waiting.forRead(source.list(prefix).whole());
-                entries.clear();
-                whole.items().forEach(entry -> entries.put(new Key(entry.key()), entry));
+                entries = new SortedEntries<>();
+                for (var entry : whole.items()) {
+                    entries = entries.with(entry.key(), entry);
+                }
                 read = whole.revision();
                 notifyListeners();
                 return;
@@ -126,10 +125,10 @@ final class Copy<V> implements WatchObserver {
     public void event(WatchedEvent event) {
         if (commit > read) {
             changed = true;
-            event.entry()
-                    .ifPresentOrElse(
-                            entry -> entries.put(event.key(), source.watched(entry)),
-                            () -> entries.remove(event.key()));
+            var key = event.key().text();
+            entries = event.entry()
+                    .map(entry -> entries.with(key, source.watched(entry)))
+                    .orElseGet(() -> entries.without(key));
         }
     }
 
@@ -153,10 +152,9 @@ final class Copy<V> implements WatchObserver {
     }
 
     private void notifyListeners() {
-        var copy = new LinkedHashMap<String, Entry<V>>();
-        entries.forEach((key, entry) -> copy.put(key.text(), entry));
+
         try {
-            observer.accept(Collections.unmodifiableMap(copy));
+            observer.accept(Collections.unmodifiableMap(entries));
         } catch (RuntimeException | Error e) {
             complete.completeExceptionally(e);
             throw e;
