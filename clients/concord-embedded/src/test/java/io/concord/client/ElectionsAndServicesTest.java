@@ -13,6 +13,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Candidates, their observers, and the instances of services. */
 @ConcordTest
@@ -122,6 +124,21 @@ class ElectionsAndServicesTest {
         var fault = store.cutOff(other);
         assertThat(other.services().instances("cart")).containsExactly(second);
         fault.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"1", "2"})
+    void an_old_process_does_not_unlist_its_successor(String version) {
+        var old = concord.services().register(new Instance("cart", "a", "10.0.0.7", 8080, Map.of("version", "1")));
+        var successor = new Instance("cart", "a", "10.0.0.7", 8080, Map.of("version", version));
+        var registration = other.services().register(successor);
+        store.advance(Duration.ofSeconds(6));
+
+        old.close();
+
+        assertThat(concord.services().instances("cart")).containsExactly(successor);
+        registration.close();
+        assertThat(concord.entries().list("services/")).isEmpty();
     }
 
     @Test

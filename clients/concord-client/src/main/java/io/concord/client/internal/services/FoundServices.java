@@ -5,19 +5,11 @@ import io.concord.client.Entry;
 import io.concord.client.Instance;
 import io.concord.client.Registration;
 import io.concord.client.Services;
-import io.concord.client.Ttl;
 import io.concord.client.internal.call.Calls;
-import io.concord.client.internal.call.JsonWriter;
-import io.concord.client.internal.call.Waiting;
 import io.concord.core.format.FormatException;
 import io.concord.core.model.CoordinationName;
-import io.concord.core.model.Escaped;
-import io.concord.core.protocol.QueryParameters;
-import io.concord.core.protocol.Routes;
 import io.concord.core.protocol.client.Json;
-import io.concord.transport.Request;
 import java.lang.System.Logger.Level;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -30,14 +22,11 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** Services: each instance is an entry that expires unless the instance registers again. */
 public final class FoundServices implements Services {
     private static final System.Logger LOG = System.getLogger(Services.class.getName());
     private static final String PREFIX = "services/";
-    private static final Duration TTL = Duration.ofSeconds(15);
-    private static final Duration EXTENSION_PAUSE = Duration.ofSeconds(1);
 
     private final Calls calls;
     private final Entries<String> store;
@@ -55,10 +44,15 @@ public final class FoundServices implements Services {
 
     @Override
     public CompletableFuture<Registration> registerAsync(Instance instance) {
-        var presence = new Presence(instance);
+        var presence = new Presence(calls, store, instance);
         presences.add(presence);
         var first = presence.renew().thenApply(answer -> answer);
-        return calls.begin(presence::end, first, "instance '" + instance.id() + "'", Optional::empty);
+        return calls.begin(() -> end(presence), first, "instance '" + instance.id() + "'", Optional::empty);
+    }
+
+    private CompletableFuture<?> end(Presence presence) {
+        presences.remove(presence);
+        return presence.end();
     }
 
     @Override
@@ -117,7 +111,7 @@ public final class FoundServices implements Services {
         }
     }
 
-    private static String prefix(String service) {
+    static String prefix(String service) {
         return PREFIX + CoordinationName.encode(service) + "/";
     }
 
@@ -144,89 +138,6 @@ public final class FoundServices implements Services {
                     metadata));
         } catch (FormatException e) {
             return Optional.empty();
-        }
-    }
-
-    /** A registered instance, which registers again three times in its time to live. */
-    private final class Presence {
-        private final Request request;
-        private final Request removal;
-        private final String key;
-        private CompletableFuture<?> last = CompletableFuture.completedFuture(null);
-        private boolean ended;
-        private boolean wasRegistered;
-        private boolean isFailing;
-
-        Presence(Instance instance) {
-            var subject = "instance '" + Escaped.text(instance.id()) + "' of service '"
-                    + Escaped.text(instance.service()) + "'";
-            var path = Routes.SERVICES + "/" + CoordinationName.encode(instance.service()) + "/"
-                    + CoordinationName.encode(instance.id());
-            this.key = prefix(instance.service()) + CoordinationName.encode(instance.id());
-            this.removal = Request.delete(subject, path);
-            this.request = Request.put(subject, path)
-                    .with(QueryParameters.TTL, TTL)
-                    .withBody(
-                            "application/json",
-                            new JsonWriter()
-                                    .with("address", instance.address())
-                                    .with("port", instance.port())
-                                    .with("metadata", instance.metadata())
-                                    .toString());
-        }
-
-        synchronized CompletableFuture<?> renew() {
-            if (!ended) {
-                last = calls.ask(request);
-                last.whenComplete((answer, failure) -> {
-                    report(failure);
-                    calls.later(TTL.dividedBy(3), this::renew);
-                });
-                if (wasRegistered) {
-                    extendUntil(last);
-                }
-            }
-            return last;
-        }
-
-        /** A renewal goes by HTTP and may wait for DNS. Meanwhile the standing connection keeps the entry from expiring. */
-        private void extendUntil(CompletableFuture<?> renewal) {
-            calls.later(EXTENSION_PAUSE, () -> {
-                if (!renewal.isDone()) {
-                    store.touchAsync(key, Ttl.of(TTL)).thenRun(() -> extendUntil(renewal));
-                }
-            });
-        }
-
-        /** Logs when renewals begin to fail, and when they succeed again. The caller gets the failure of the first registration. */
-        private synchronized void report(@Nullable Throwable failure) {
-            if (failure != null && wasRegistered && !isFailing && !ended) {
-                LOG.log(
-                        Level.WARNING,
-                        "the registration of " + request.subject()
-                                + " was not renewed, so other clients may lose it within " + TTL.toSeconds() + " s: "
-                                + Waiting.causeOf(failure).getMessage());
-            } else if (failure == null && wasRegistered && isFailing) {
-                LOG.log(Level.INFO, request.subject() + " is registered again");
-            }
-            wasRegistered |= failure == null;
-            isFailing = failure != null;
-        }
-
-        synchronized CompletableFuture<?> renewNow() {
-            if (ended) {
-                return CompletableFuture.completedFuture(null);
-            }
-            last = CompletableFuture.allOf(last, calls.ask(request));
-            return last;
-        }
-
-        /** Removes the instance after the last renewal has been answered, which would register it again. */
-        synchronized CompletableFuture<?> end() {
-            ended = true;
-            presences.remove(this);
-            return last.handle((answer, failure) -> answer)
-                    .thenCompose(answer -> calls.connection().send(removal));
         }
     }
 }
