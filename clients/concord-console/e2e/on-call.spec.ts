@@ -183,7 +183,7 @@ test("a maximum age overrides the application's hour, which a default time to li
     await expect(row(page, "max-age")).toHaveCount(0);
 });
 
-test("a private cache shows no values, and a mistyped key drops none unasked", async ({ page, logIn, start }) => {
+test("a private cache shows no values, and a mistyped key drops none", async ({ page, logIn, start }) => {
     const shop = await start("logins", "LOCAL");
     await logIn(page, "#/caches?namespace=logins&tab=entries");
     await expect(page.getByText("Private caches show no keys and values: logins")).toBeVisible();
@@ -196,8 +196,11 @@ test("a private cache shows no values, and a mistyped key drops none unasked", a
     await expectAccessible(page);
     expect(await shop.call(4711)).toBe("hit");
 
-    await confirm(page, "Drop all local values");
-    expect(await shop.call(4711)).toBe("load");
+    await confirm(page, "Evict anyway");
+    expect(await shop.call(4711)).toBe("hit");
+
+    await page.evaluate(() => (location.hash = "#/entries?namespace=logins"));
+    await expect(page.getByText("This cache is private")).toBeVisible();
 });
 
 test("the list sorts by loads, and names an outage and a cache without hits", async ({ page, store, logIn }) => {

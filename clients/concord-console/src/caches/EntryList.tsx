@@ -55,7 +55,9 @@ export function EntryList({ caches, namespace, search }: { caches: Cache[]; name
         caches.some(({ modes }) => modes.includes("local")),
     );
     const [evicting, setEvicting] = useState<Entry>();
-    const { entries: rows = [], unanswered = [], private: hidden = [], incomplete, more } = found.data ?? {};
+    const { entries: rows = [], unanswered = [], incomplete, more } = found.data ?? {};
+    const reported = caches.filter((cache) => cache.private).map((cache) => cache.namespace);
+    const hidden = [...new Set([...reported, ...(found.data?.private ?? [])])];
     const isComplete = !found.asking && !found.error && !incomplete && unanswered.length + hidden.length === 0;
     const differs = (entry: Entry) =>
         rows.some(
@@ -75,8 +77,9 @@ export function EntryList({ caches, namespace, search }: { caches: Cache[]; name
             )}
             {hidden.length > 0 && (
                 <Notice kind="info">
-                    Private caches show no keys and values: {hidden.map(visible).join(", ")}. You can still evict a key
-                    that you type.
+                    Private caches show no keys and values: {hidden.map(visible).join(", ")}. They can hold secrets, so
+                    they stay in the application unless it sets <code>contents=visible</code> for the cache. You can
+                    still evict a key that you type.
                 </Notice>
             )}
             <Loaded query={found}>

@@ -43,11 +43,11 @@ export function EvictDialog({
     const [text, setText] = useState("");
     const [unfound, setUnfound] = useState<string>();
     const typed = text.trim();
-    const dropsAll = unfound === typed;
+    const isUnfound = unfound === typed;
 
     async function run(header: WriteHeaders) {
         try {
-            return await evict({ namespace, [kind]: typed, exact: (kind === "key" && !dropsAll) || undefined }, header);
+            return await evict({ namespace, [kind]: typed, exact: (kind === "key" && !isUnfound) || undefined }, header);
         } catch (error) {
             if (!hasCode(error, "conflict")) throw error;
             setUnfound(typed);
@@ -58,7 +58,7 @@ export function EvictDialog({
     return (
         <ChangeDialog
             title={`Evict a ${kind}`}
-            action={dropsAll ? "Drop all local values" : "Evict"}
+            action={isUnfound ? "Evict anyway" : "Evict"}
             danger
             disabled={!typed}
             run={run}
@@ -70,10 +70,10 @@ export function EvictDialog({
                 each instance.
             </p>
             <TextField {...KINDS[kind]} autofocus value={text} onInput={setText} />
-            {dropsAll && (
+            {isUnfound && (
                 <Notice kind="warn">
                     Nothing was evicted: the key was not found, or an instance did not answer. Check the key. If it is
-                    right, an instance may be loading it, and only dropping all local values of this cache is safe.
+                    right, evict it anyway, because an instance may be loading it. That can drop all local values of this cache.
                 </Notice>
             )}
         </ChangeDialog>

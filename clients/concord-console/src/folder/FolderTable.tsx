@@ -3,6 +3,7 @@ import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import type { Level } from "../entries/level";
 import { entriesAt } from "../entries/place";
+import { useCaches } from "../namespaces/namespaces";
 import { usePermissions } from "../session/permissions";
 import { Concealed, isSession } from "../ui/Concealed";
 import { DraftBar } from "../ui/DraftBar";
@@ -32,6 +33,23 @@ function mistakeIn(changes: Change[], prefix: string, listed: Set<string>): stri
     return undefined;
 }
 
+function NoEntries({ namespace, prefix, writes }: { namespace: string; prefix: string; writes: boolean }) {
+    const cache = useCaches().data?.caches.find((one) => one.namespace === namespace);
+    if (cache?.modes.includes("local"))
+        return (
+            <Empty title={cache.private ? "This cache is private" : "This cache has local values"}>
+                Its keys and values stay in the application's instances. The page Caches shows them
+                {cache.private && " if the application sets contents=visible for this cache"}.
+            </Empty>
+        );
+    return (
+        <Empty title={prefix ? "This folder has no entries" : "This namespace has no entries"}>
+            {writes &&
+                "Create an entry, or import a file. A key with slashes, such as config/shop/limit, makes its folders."}
+        </Empty>
+    );
+}
+
 /** The keys and values of one level. The user changes any number of rows, and saves them as one commit. */
 export function FolderTable({ namespace, prefix, level, more }: Props) {
     const folder = { namespace, prefix };
@@ -52,10 +70,7 @@ export function FolderTable({ namespace, prefix, level, more }: Props) {
     return (
         <Concealed when={level.count !== 0 && isSession(`${namespace}/${prefix}`)} what="sessions">
             {level.count === 0 && changes.size === 0 ? (
-                <Empty title={prefix ? "This folder has no entries" : "This namespace has no entries"}>
-                    {writes &&
-                        "Create an entry, or import a file. A key with slashes, such as config/shop/limit, makes its folders."}
-                </Empty>
+                <NoEntries namespace={namespace} prefix={prefix} writes={writes} />
             ) : (
                 <div class="sheet">
                     <Table label="Folders and entries" columns={columns}>

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.concord.core.protocol.batch.BatchOperation;
 import io.concord.embedded.EmbeddedConcord;
+import io.concord.jcache.api.CachedResults;
 import io.concord.jcache.api.ConcordCache;
 import io.concord.jcache.api.NearCacheStatistics;
 import io.concord.jcache.api.OnUnavailable;
@@ -18,7 +19,9 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import javax.cache.CacheManager;
 import javax.cache.configuration.MutableConfiguration;
@@ -120,6 +123,57 @@ class CacheControlsTest {
         shared.results.get(4711L, () -> ok("POST", EVICT + "key=4711", ""));
 
         assertThat(shared.results.get(4711L)).isNull();
+    }
+
+    @Test
+    void a_number_or_a_text_evicts_only_its_running_load() {
+        var id = UUID.randomUUID();
+        assertOnlyTheLoadIsEvicted("kept", Map.of(7, "7", 8L, "8.0", "tea", "tea", id, id.toString()));
+    }
+
+    @Test
+    @Tag("wide")
+    void a_complex_key_evicts_only_its_running_load() {
+        assertOnlyTheLoadIsEvicted(List.of("shop", 1L), Map.of(List.of("shop", 7L), "7"));
+    }
+
+    private void assertOnlyTheLoadIsEvicted(Object kept, Map<Object, String> typedByKey) {
+        try (var manager = manager("concord.client.values", "local")) {
+            var results = reported(manager, kept);
+            typedByKey.forEach((key, typed) -> {
+                var answer = results.get(key, () -> ok("POST", "/v1/caches/evict?namespace=prices&key=" + typed, ""));
+
+                assertThat(answer).asString().contains("\"widened\":false");
+                assertThat(results.get(key)).as(typed).isNull();
+                assertThat(results.get(kept)).as(typed).isNotNull();
+                results.get(key, () -> "new");
+                assertThat(results.get(key)).as(typed).isEqualTo("new");
+            });
+        }
+    }
+
+    @Test
+    void the_first_complex_key_is_evicted_before_its_instance_has_reported_it() {
+        try (var manager = manager("concord.client.values", "local")) {
+            var results = reported(manager, "kept");
+            results.get(7.0, () -> "old");
+
+            ok("POST", EVICT + "key=7", "");
+
+            assertThat(results.get(7.0)).isNull();
+        }
+    }
+
+    /** Returns a cache once its instance has reported a value of this key. */
+    private CachedResults reported(CacheManager manager, Object key) {
+        ConcordCache<?, ?> cache =
+                manager.createCache("prices", new MutableConfiguration<>()).unwrap(ConcordCache.class);
+        var results = cache.results(failure -> {});
+        await().atMost(Duration.ofMinutes(1)).until(() -> {
+            results.get(key, () -> "old");
+            return send("GET", DETAILS, "").body().contains("\"localEntries\":1");
+        });
+        return results;
     }
 
     @Test

@@ -59,8 +59,7 @@ final class EvictCommand extends CacheSubcommand {
 
     @Option(
             names = "--exact",
-            description =
-                    "Refuse if KEY is not found, instead of dropping all local values of the cache. A terminal asks.")
+            description = "Refuse if KEY is not found, or an instance does not answer. A terminal asks.")
     private boolean exact;
 
     @Mixin
@@ -92,7 +91,7 @@ final class EvictCommand extends CacheSubcommand {
                 throw e;
             }
             var reason = isUnsure
-                    ? "The key was not found, or an instance did not answer. Drop"
+                    ? "The key was not found, or an instance did not answer. Evict it anyway, and if necessary drop"
                     : "This server cannot check the key first. If it is not found, drop";
             if (terminal().declines(reason + " all local values of '" + Escaped.text(String.valueOf(cache)) + "'?")) {
                 throw CommandFailure.local("cancelled; nothing was evicted", e);
@@ -108,7 +107,7 @@ final class EvictCommand extends CacheSubcommand {
         if (isWidened) {
             terminal()
                     .warn(
-                            "the key was not found, or an instance did not answer; to be safe, the instances dropped all values of this cache");
+                            "an instance did not answer, or may be loading the key; to be safe, the instances dropped all values of this cache");
         } else if (deleted + instances == 0 && !all) {
             terminal()
                     .warn("nothing matched: it is not cached now, or this is not the whole "

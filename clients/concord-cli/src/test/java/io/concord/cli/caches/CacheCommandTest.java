@@ -137,7 +137,7 @@ class CacheCommandTest {
 
     @Test
     @Tag("wide")
-    void a_mistyped_key_drops_all_local_values_only_in_a_script_or_after_a_yes() {
+    void a_mistyped_key_asks_in_a_terminal_and_drops_no_other_value() {
         var settings = new Properties();
         settings.setProperty("concord.client.timeout-millis", "30000");
         settings.setProperty("concord.client.values", "local");
@@ -150,12 +150,12 @@ class CacheCommandTest {
 
             assertThat(shell.piped("", "cache evict prices tae --exact")).isEqualTo(ExitCodes.REFUSED);
             assertThat(typing("n", "cache", "evict", "prices", "tae")).isNotZero();
-            assertThat(shell.err.toString()).contains("Drop all local values of 'prices'? [y/N]");
+            assertThat(shell.err.toString()).contains("drop all local values of 'prices'? [y/N]");
             assertThat(prices.get("tea")).isEqualTo(9);
 
             assertThat(typing("y", "cache", "evict", "prices", "tae")).isZero();
-            assertThat(prices.get("tea")).isNull();
-            assertThat(out("cache evict prices tae")).contains("all local values");
+            assertThat(out("cache evict prices tae")).contains("any matching local values");
+            assertThat(prices.get("tea")).isEqualTo(9);
         }
     }
 

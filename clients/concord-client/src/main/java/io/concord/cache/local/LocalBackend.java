@@ -193,6 +193,7 @@ public final class LocalBackend implements Backend, NoticeSource {
             warnOfAmbiguity(key.getClass(), named);
         }
         versions.keysOf(named);
+        cache.noteKey(named.key());
         return named;
     }
 

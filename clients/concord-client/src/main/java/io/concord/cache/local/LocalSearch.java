@@ -39,6 +39,8 @@ public record LocalSearch(LocalBackend entries, CacheActivity activity) {
     }
 
     private LocalMatches typedAs(String typed) {
+        // The eviction of the running loads must be applied, or one of them could store the key after the search.
+        boolean isComplete = awaitValid() && !entries.cache.hasValuesBeside(entries.map);
         var rows = new ArrayList<LocalMatches.Row>();
         long since = entries.clock();
         var each = entries.map.live(since).iterator();
@@ -52,17 +54,20 @@ public record LocalSearch(LocalBackend entries, CacheActivity activity) {
                 rows.add(new LocalMatches.Row(shown, "", "", Structure.OMITTED));
             }
         }
-        return new LocalMatches(rows, false, each.hasNext());
+        return new LocalMatches(rows, false, !isComplete || each.hasNext());
+    }
+
+    private boolean awaitValid() {
+        return entries.whenValid()
+                .exceptionally(failure -> false)
+                .toCompletableFuture()
+                .completeOnTimeout(false, PATIENCE_NANOS, TimeUnit.NANOSECONDS)
+                .join();
     }
 
     private LocalMatches search(EntryQuery query) {
         // An idle cache has not applied the latest evictions yet.
-        boolean isComplete = entries.map.size() == 0
-                || entries.whenValid()
-                        .exceptionally(failure -> false)
-                        .toCompletableFuture()
-                        .completeOnTimeout(false, PATIENCE_NANOS, TimeUnit.NANOSECONDS)
-                        .join();
+        boolean isComplete = entries.map.size() == 0 || awaitValid();
         var matches = new Matches<LocalEntry>(query);
         var hasTag = tagged(query.tag());
         var hasSearchAsTag = tagged(query.search());

@@ -3,6 +3,7 @@ package io.concord.cache.statistics;
 import io.concord.core.protocol.client.CacheCounts;
 import io.concord.core.protocol.client.CacheCounts.Count;
 import io.concord.core.protocol.client.InstanceReport;
+import io.concord.core.protocol.client.InstanceReport.KeyKinds;
 import io.concord.core.protocol.readable.EntryQuery;
 import io.concord.jcache.api.DropReason;
 import io.concord.jcache.api.Outage;
@@ -39,6 +40,7 @@ public final class CacheActivity {
     private final LongAdder loadNanos = new LongAdder();
     private volatile @Nullable Problem problem;
     private volatile UnaryOperator<String> answerer = question -> "";
+    private volatile Supplier<KeyKinds> keyKinds = () -> KeyKinds.UNKNOWN;
 
     CacheActivity() {
         for (var count : Count.values()) {
@@ -144,6 +146,14 @@ public final class CacheActivity {
     /** Sets the function that answers questions about the local values. It runs on a background thread. */
     public void answerWith(UnaryOperator<String> function) {
         answerer = function;
+    }
+
+    public void describeKeys(Supplier<KeyKinds> kinds) {
+        keyKinds = kinds;
+    }
+
+    KeyKinds keyKinds() {
+        return keyKinds.get();
     }
 
     String answer(String question) {

@@ -161,7 +161,8 @@ public final class Reporter implements AutoCloseable {
                         status.localEntries(),
                         source.activity.recentProblem(),
                         status.closed(),
-                        source.activity.tables()));
+                        source.activity.tables(),
+                        source.activity.keyKinds()));
                 source.reported = source.reported.plus(counts);
                 source.reportedStatus = status;
             }

@@ -58,6 +58,10 @@ public class EvictionResource extends StoreResource {
             QueryParameters.EXACT,
             QueryParameters.TIMEOUT);
 
+    /** The instances answer a search within seven seconds, and get half of the timeout for it. */
+    private static final long SEARCH_MILLIS = 15_000;
+
+    private final Query searchTimeout;
     private final SearchThread thread;
     private final CacheReports reports;
 
@@ -65,6 +69,10 @@ public class EvictionResource extends StoreResource {
     public EvictionResource(StoreService store, NodeConfig config, SearchThread thread) {
         super(store, config);
         this.thread = thread;
+        long millis = Math.max(
+                config.requestTimeout().toMillis(),
+                Math.min(SEARCH_MILLIS, config.requestTimeoutMax().toMillis()));
+        this.searchTimeout = Query.parse(QueryParameters.TIMEOUT + "=" + millis + "ms", PARAMETERS);
         this.reports = store.cacheUse().reports();
     }
 
@@ -80,7 +88,9 @@ public class EvictionResource extends StoreResource {
         var needed = new ArrayList<>(List.of(
                 namespace.map(name -> Permission.whole(Verb.DELETE, name)).orElse(Permission.everything(Verb.DELETE))));
         typed.ifPresent(key -> needed.add(Permission.whole(Verb.READ, key.namespace())));
-        var write = requests.write(request, query);
+        var write = requests.write(
+                request,
+                typed.isPresent() && query.single(QueryParameters.TIMEOUT).isEmpty() ? searchTimeout : query);
         write.caller().auditRecord().controlsCache();
         return store.read(write.caller(), needed, write.deadline()).thenCompose(view -> {
             long instances = namespace
@@ -92,7 +102,7 @@ public class EvictionResource extends StoreResource {
             if (typed.isPresent() && !LocalInstances.mayBePrivate(typed.get().namespace(), view, reports)) {
                 write.caller().auditRecord().namesVisibleKey();
             }
-            return typed.map(key -> key.eviction(view, reports, thread, write.deadline()))
+            return typed.map(key -> key.eviction(view, store, thread, write))
                     .orElseGet(() -> CompletableFuture.completedFuture(withoutKey(known.orElseThrow(), view)))
                     .thenCompose(operation -> evict(write, operation, view, instances));
         });

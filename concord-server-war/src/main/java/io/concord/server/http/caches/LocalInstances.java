@@ -3,6 +3,7 @@ package io.concord.server.http.caches;
 import io.concord.core.model.CacheKeys;
 import io.concord.core.model.Namespace;
 import io.concord.core.protocol.client.ClientInstance;
+import io.concord.core.protocol.client.InstanceReport.KeyKinds;
 import io.concord.core.state.KeyspaceView;
 import io.concord.core.state.Subscriber;
 import io.concord.server.service.cache.CacheReports;
@@ -30,6 +31,21 @@ record LocalInstances(List<String> ids) {
                 || (users.isEmpty()
                         && CacheKeys.RANGES.stream()
                                 .allMatch(keys -> view.range(namespace, keys).count() == 0));
+    }
+
+    /** Returns the kinds of keys in all instances. They are unknown if the cache can have shared entries, or an instance has not reported. */
+    static KeyKinds keyKinds(Namespace namespace, KeyspaceView view, CacheReports reports) {
+        var users = reports.users(namespace).stream()
+                .filter(user -> !user.cache().closed())
+                .toList();
+        var kinds = users.stream().map(user -> user.cache().keys()).collect(Collectors.toSet());
+        if (!view.subscriptions().isRelayed(namespace)
+                || kinds.isEmpty()
+                || kinds.contains(KeyKinds.UNKNOWN)
+                || unreported(namespace, view, users).findAny().isPresent()) {
+            return KeyKinds.UNKNOWN;
+        }
+        return kinds.contains(KeyKinds.COMPLEX) ? KeyKinds.COMPLEX : KeyKinds.SIMPLE;
     }
 
     private static Stream<String> unreported(Namespace namespace, KeyspaceView view, List<CacheReports.User> users) {

@@ -5,6 +5,7 @@ import io.concord.core.command.Command;
 import io.concord.core.command.Origin;
 import io.concord.core.model.CacheKeys;
 import io.concord.core.model.ChangeEvent;
+import io.concord.core.model.Key;
 import io.concord.core.model.Namespace;
 import io.concord.core.operation.DataOperation;
 import io.concord.core.operation.DataOutcome;
@@ -138,13 +139,18 @@ public final class CacheRemovals {
                 && reply.outcome() instanceof DataOutcome.Executed done) {
             var steps = done.succeeded() ? transaction.then() : transaction.otherwise();
             for (int i = 0; i < steps.size(); i++) {
-                if (i == 0 || !dropsLocalValues(steps.get(i))) {
+                if (i == 0 || !(dropsLocalValues(steps.get(i)) || deletes(steps.get(0), CacheKeys.COMPLEX_KEYS))) {
                     step(write.origin(), steps.get(i), done.outcomes().get(i), commits);
                 }
             }
-        } else {
+        } else if (!deletes(write.operation(), CacheKeys.RUNNING_LOADS)) {
             step(write.origin(), write.operation(), reply.outcome(), commits);
         }
+    }
+
+    private static boolean deletes(Operation operation, Key key) {
+        return operation instanceof DataOperation.Delete delete
+                && delete.at().key().equals(key);
     }
 
     private static boolean dropsLocalValues(Operation operation) {

@@ -67,7 +67,8 @@ final class ReportMemory {
                 cache.localEntries(),
                 cache.problem(),
                 cache.closed(),
-                cache.tables());
+                cache.tables(),
+                cache.keys());
     }
 
     void release(Author author, Cache cache) {

@@ -23,6 +23,12 @@ public final class CacheKeys {
     /** No cached value has such a key. Deleting this range drops all local values and running loads, and no entry. */
     public static final KeyRange LOCAL_VALUES = KeyRange.prefix("#:local values");
 
+    /** No cached value has this key. After its deletion, local caches store no load that has begun before. Their values stay. */
+    public static final Key RUNNING_LOADS = new Key("0:running-loads");
+
+    /** No cached value has this key. Its deletion clears a local cache unless all its keys are whole numbers, short texts or UUIDs. */
+    public static final Key COMPLEX_KEYS = new Key("0:complex-keys");
+
     private static final String STAND_IN = "0:fingerprint-";
     private static final Pattern STAND_INS = Pattern.compile(STAND_IN + "[0-9a-f]{8}");
 

@@ -1,19 +1,23 @@
 package io.concord.cache.local.values;
 
 import io.concord.cache.statistics.CacheActivity;
+import io.concord.core.model.CacheKeys;
 import io.concord.core.model.Key;
 import io.concord.core.model.Namespace;
 import io.concord.core.operation.Invalidated;
 import io.concord.core.operation.Invalidated.Slot;
 import io.concord.core.protocol.client.CacheCounts.Count;
+import io.concord.core.protocol.client.InstanceReport.KeyKinds;
 import io.concord.jcache.api.DropReason;
 import io.concord.jcache.api.NearCacheStatistics;
+import io.concord.jcache.codec.ScalarKeys;
 import java.lang.ref.WeakReference;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -40,6 +44,8 @@ public final class LeasedValues implements NearCacheStatistics {
 
     private static final int EXPIRIES_PER_TICK_MAX = 4_096;
     private static final int OWN_CHANGES_MAX = 1_024;
+    private static final int RUNNING_LOADS = CacheKeys.RUNNING_LOADS.fingerprint();
+    private static final int COMPLEX_KEYS = CacheKeys.COMPLEX_KEYS.fingerprint();
 
     /** The values of the newest view, which the statistics describe. */
     public volatile LocalMap values;
@@ -74,6 +80,10 @@ public final class LeasedValues implements NearCacheStatistics {
     /** The maps of caches that the application has built before under this name. They get all invalidations while they are in use. */
     private final List<WeakReference<LocalMap>> earlierMaps = new CopyOnWriteArrayList<>();
 
+    /** The stamp of the last invalidation of {@link CacheKeys#COMPLEX_KEYS}. */
+    private volatile long complexKeysStamp = Long.MIN_VALUE;
+
+    private volatile boolean hasComplexKeys;
     private volatile boolean used;
     private volatile boolean isClosed;
     private long usedNanos;
@@ -107,6 +117,20 @@ public final class LeasedValues implements NearCacheStatistics {
         }
     }
 
+    /** Returns whether a view with another map has values. */
+    public boolean hasValuesBeside(LocalMap own) {
+        var others = new LongAdder();
+        inAllMaps(map -> others.add(map.equals(own) ? 0 : map.size()));
+        return others.sum() > 0;
+    }
+
+    /** Call this before a load of the key is joined or stored. */
+    public void noteKey(Object key) {
+        if (!hasComplexKeys && !ScalarKeys.isScalar(key) && !(key instanceof UUID)) {
+            hasComplexKeys = true;
+        }
+    }
+
     /** Call this before the first load with the prefix begins. */
     public KeyVersions versions(String prefix) {
         return versionsByPrefix.computeIfAbsent(prefix, KeyVersions::new);
@@ -137,6 +161,7 @@ public final class LeasedValues implements NearCacheStatistics {
 
     /** Stores an entry, unless it was invalidated after its stamp. */
     public boolean keep(LocalMap map, LocalEntry entry, boolean replacing, long nowNanos) {
+        noteKey(entry.key());
         return map.put(entry, nowNanos, new Admission(this, entry, replacing));
     }
 
@@ -159,7 +184,7 @@ public final class LeasedValues implements NearCacheStatistics {
     }
 
     private boolean refusesAll(long stamp) {
-        return isClosed || stamp < oldestLoad.get();
+        return isClosed || stamp < oldestLoad.get() || (hasComplexKeys && stamp < complexKeysStamp);
     }
 
     /** Returns whether a load with this stamp may be old. */
@@ -251,6 +276,7 @@ public final class LeasedValues implements NearCacheStatistics {
         invalidate(slot, DropReason.EVICTED);
         int name = slot.fingerprint();
         long stamp = slot.stamp();
+        applySpecialKey(name, stamp);
         var hash = ownChanges.remove(name);
         if (hash != null) {
             invalidate(hash, stamp);
@@ -263,6 +289,17 @@ public final class LeasedValues implements NearCacheStatistics {
             }
         }
         return hash == null && !isVersion;
+    }
+
+    private void applySpecialKey(int name, long stamp) {
+        if (name == RUNNING_LOADS) {
+            changed.recordAll(stamp);
+        } else if (name == COMPLEX_KEYS) {
+            complexKeysStamp = Math.max(complexKeysStamp, stamp);
+            if (hasComplexKeys) {
+                invalidateAll(stamp, DropReason.PRECAUTION);
+            }
+        }
     }
 
     /**
@@ -348,6 +385,7 @@ public final class LeasedValues implements NearCacheStatistics {
     public void countIn(CacheActivity activity) {
         activity.include(Count.HITS, this::localHits);
         activity.includeDrops(this::localDrops);
+        activity.describeKeys(() -> hasComplexKeys ? KeyKinds.COMPLEX : KeyKinds.SIMPLE);
     }
 
     /** Returns how many values were removed to make room. */

@@ -29,6 +29,14 @@ public record InstanceReport(ClientInstance instance, long number, List<Cache> c
         answers = answers.stream().limit(CACHES_MAX).toList();
     }
 
+    /** The kinds of keys that a local cache has had, see {@link io.concord.core.model.CacheKeys#COMPLEX_KEYS}. */
+    public enum KeyKinds {
+        /** The cache is not local, or its client is too old to know the special keys of an eviction. */
+        UNKNOWN,
+        SIMPLE,
+        COMPLEX
+    }
+
     /** One cache. Its problem is the last reason for needless misses, or empty. */
     public record Cache(
             Namespace namespace,
@@ -38,7 +46,8 @@ public record InstanceReport(ClientInstance instance, long number, List<Cache> c
             long localEntries,
             String problem,
             boolean closed,
-            List<Table> tables) {
+            List<Table> tables,
+            KeyKinds keys) {
         public static final String LOCAL = "local";
 
         /** Creates the report of a cache that follows no tables. */
@@ -50,7 +59,7 @@ public record InstanceReport(ClientInstance instance, long number, List<Cache> c
                 long localEntries,
                 String problem,
                 boolean closed) {
-            this(namespace, mode, settings, counts, localEntries, problem, closed, List.of());
+            this(namespace, mode, settings, counts, localEntries, problem, closed, List.of(), KeyKinds.UNKNOWN);
         }
 
         public Cache {

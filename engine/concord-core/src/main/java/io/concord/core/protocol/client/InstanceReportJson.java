@@ -5,6 +5,7 @@ import io.concord.core.protocol.JsonStrings;
 import io.concord.core.protocol.client.CacheCounts.Count;
 import io.concord.core.protocol.client.InstanceReport.Answer;
 import io.concord.core.protocol.client.InstanceReport.Cache;
+import io.concord.core.protocol.client.InstanceReport.KeyKinds;
 import io.concord.core.protocol.client.InstanceReport.Setting;
 import java.util.Arrays;
 import java.util.List;
@@ -64,6 +65,8 @@ public final class InstanceReportJson {
                 cache.problem(),
                 "closed",
                 cache.closed(),
+                "keys",
+                cache.keys().name(),
                 "tables",
                 cache.tables().stream()
                         .map(one -> Map.of("name", one.name(), "evicted", one.evicted()))
@@ -128,7 +131,11 @@ public final class InstanceReportJson {
                 number(cache, "localEntries"),
                 text(cache, "problem"),
                 cache.find("closed").filter(Json::isTrue).isPresent(),
-                list(cache, "tables", one -> new InstanceReport.Table(text(one, "name"), number(one, "evicted"))));
+                list(cache, "tables", one -> new InstanceReport.Table(text(one, "name"), number(one, "evicted"))),
+                Arrays.stream(KeyKinds.values())
+                        .filter(kinds -> kinds.name().equals(text(cache, "keys")))
+                        .findAny()
+                        .orElse(KeyKinds.UNKNOWN));
     }
 
     /** Reads the questions in the response to a report. */

@@ -3,8 +3,10 @@ package io.concord.core.protocol.readable;
 import io.concord.core.model.Entry;
 import io.concord.core.model.TextMatcher;
 import io.concord.core.protocol.readable.Structure.Kind;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Pattern;
 
 /** The key of a cache as people write it: {@code 4711}, {@code (4711, "EUR")}, {@code Product#4711}. Any other key stays as it is. */
@@ -12,6 +14,7 @@ public final class ReadableKey {
     static final String LONG_KEY = "application/vnd.concord.long-key";
 
     private static final int SHOWN_CHARS_MAX = 2_000;
+    private static final Pattern NUMBER = Pattern.compile("[+-]?\\d{1,100}(\\.\\d{1,100})?([eE][+-]?\\d{1,3})?");
     private static final Pattern DECORATION = Pattern.compile("[\\s\"'()\\[\\]]");
 
     private final Structure key;
@@ -66,7 +69,7 @@ public final class ReadableKey {
             return true;
         }
         if (parts.isEmpty()) {
-            return typed.equals('"' + whole + '"') || typed.equals("'" + whole + "'");
+            return typed.equals('"' + whole + '"') || typed.equals("'" + whole + "'") || isLiteral(key, typed);
         }
         var forms = new ArrayList<>(List.of(key, Structure.of(Kind.TUPLE, "", parts)));
         if (key.kind() == Kind.ROW_KEY) {
@@ -77,7 +80,21 @@ public final class ReadableKey {
         }
         var wanted = bare(typed);
         return forms.stream()
-                .anyMatch(form -> bare(form.line(whole.length() + 2)).equals(wanted));
+                .anyMatch(form -> bare(form.line(whole.length() + 2)).equals(wanted)
+                        || isLiteral(form.parts().size() == 1 ? form.parts().get(0) : form, typed));
+    }
+
+    private boolean isLiteral(Structure form, String typed) {
+        return form.kind() != Kind.STRING
+                && form.parts().isEmpty()
+                && canonical(form.line(whole.length() + 2)).equals(canonical(typed));
+    }
+
+    /** Returns the same text for the ways in which languages write a literal, such as {@code 5} and {@code 5.0}, or {@code true} and {@code True}. */
+    public static String canonical(String literal) {
+        return NUMBER.matcher(literal).matches()
+                ? new BigDecimal(literal).stripTrailingZeros().toPlainString()
+                : literal.toLowerCase(Locale.ROOT);
     }
 
     private static String bare(String text) {
