@@ -52,6 +52,11 @@ public interface Transaction {
     /** Adds a step that adds to a number, see {@link Entries#increment(String, long)}. {@link Committed#number} has the result. */
     Transaction increment(String key, long by);
 
+    /** Like {@link #increment(String, long)}, with a time to live such as {@link Ttl#window}. */
+    default Transaction increment(String key, long by, Ttl ttl) {
+        throw new UnsupportedOperationException(getClass().getName() + " has no increment with a time to live");
+    }
+
     /** Adds a step that changes the time to live of an entry. */
     Transaction touch(String key, Ttl ttl);
 

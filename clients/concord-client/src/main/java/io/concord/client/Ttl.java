@@ -36,6 +36,15 @@ public final class Ttl implements PutOption {
         return KEEP;
     }
 
+    /**
+     * Gives a new counter this time to live, and keeps that of an existing one. So an increment counts in fixed windows, as a rate limit needs it.
+     * In a transaction, with a fence or with a reason, a server before format level 8 refuses it.
+     */
+    public static Ttl window(Duration duration) {
+        return new Ttl(new TimeToLive(
+                Expiry.keptOr(Expiry.after(duration.toMillis())), QueryParameters.WINDOW, duration, null));
+    }
+
     TimeToLive content() {
         return content;
     }

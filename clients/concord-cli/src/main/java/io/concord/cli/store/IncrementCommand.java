@@ -57,6 +57,12 @@ public final class IncrementCommand extends ChangeCommand {
     private @Nullable String ttl;
 
     @Option(
+            names = "--window",
+            paramLabel = "TIME",
+            description = "Time to live of a new counter. An existing counter keeps its own.")
+    private @Nullable String window;
+
+    @Option(
             names = "--lease",
             paramLabel = "ID",
             description = "Lease of the entry. The entry is deleted when the lease expires or is revoked.")
@@ -70,6 +76,7 @@ public final class IncrementCommand extends ChangeCommand {
                 .with(QueryParameters.BY, by)
                 .with(QueryParameters.INITIAL, initial)
                 .with(QueryParameters.TTL, ttl)
+                .with(QueryParameters.WINDOW, window)
                 .with(QueryParameters.LEASE, lease);
         var answer = send(options.on(request));
         var sum = answer.text().strip();

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.concord.cli.Shell;
 import io.concord.cli.Tap;
+import io.concord.cli.console.ExitCodes;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -97,5 +99,15 @@ class RequestCommandTest {
 
         assertThat(shell.tap().requests()).isEmpty();
         assertThat(shell.err.toString()).contains("request id");
+    }
+
+    @Test
+    void a_counter_with_a_window_starts_again() {
+        for (int i = 0; i < 2; i++) {
+            shell.given("increment logins --window 1h30m");
+            shell.store().advance(Duration.ofHours(1));
+        }
+
+        assertThat(shell.piped("", "get logins")).isEqualTo(ExitCodes.NOT_FOUND);
     }
 }

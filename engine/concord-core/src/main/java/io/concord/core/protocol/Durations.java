@@ -4,14 +4,17 @@ import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/** Durations as people write and read them: {@code 500ms}, {@code 5s}, {@code 1m}, {@code 2h}, {@code 7d}, or ISO 8601. */
+/** Durations as people write and read them: {@code 500ms}, {@code 5s}, {@code 1m}, {@code 2h}, {@code 7d}, {@code 1h30m}, or ISO 8601. */
 public final class Durations {
     /** Ends messages about an invalid duration. */
     public static final String EXAMPLES = "write 500ms, 5s, 1m, 2h, 7d or ISO 8601 such as PT5S";
 
-    private static final Pattern SIMPLE = Pattern.compile("(\\d{1,12})(ms|s|m|h|d)");
+    private static final Pattern PART = Pattern.compile("(\\d{1,12})(ms|s|m|h|d)");
+    private static final Pattern PARTS =
+            Pattern.compile("(?=.)(\\d{1,12}d)?(\\d{1,12}h)?(\\d{1,12}m)?(\\d{1,12}s)?(\\d{1,12}ms)?");
 
     private Durations() {}
 
@@ -35,22 +38,24 @@ public final class Durations {
 
     /** Parses a duration; empty if the text is not one. */
     public static Optional<Duration> parse(String text) {
-        var simple = SIMPLE.matcher(text);
-        if (simple.matches()) {
-            var number = Long.parseLong(simple.group(1));
-            return Optional.of(
-                    switch (simple.group(2)) {
-                        case "ms" -> Duration.ofMillis(number);
-                        case "s" -> Duration.ofSeconds(number);
-                        case "m" -> Duration.ofMinutes(number);
-                        case "h" -> Duration.ofHours(number);
-                        default -> Duration.ofDays(number);
-                    });
+        if (PARTS.matcher(text).matches()) {
+            return PART.matcher(text).results().map(Durations::ofPart).reduce(Duration::plus);
         }
         try {
             return Optional.of(Duration.parse(text));
         } catch (DateTimeParseException | ArithmeticException e) {
             return Optional.empty();
         }
+    }
+
+    private static Duration ofPart(MatchResult part) {
+        long number = Long.parseLong(part.group(1));
+        return switch (part.group(2)) {
+            case "ms" -> Duration.ofMillis(number);
+            case "s" -> Duration.ofSeconds(number);
+            case "m" -> Duration.ofMinutes(number);
+            case "h" -> Duration.ofHours(number);
+            default -> Duration.ofDays(number);
+        };
     }
 }

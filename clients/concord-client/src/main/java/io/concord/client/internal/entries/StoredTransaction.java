@@ -111,7 +111,8 @@ public final class StoredTransaction implements Transaction {
         return increment(key, by, Ttl.keep());
     }
 
-    StoredTransaction increment(String key, long by, Ttl ttl) {
+    @Override
+    public StoredTransaction increment(String key, long by, Ttl ttl) {
         return step(
                 key,
                 expiring(

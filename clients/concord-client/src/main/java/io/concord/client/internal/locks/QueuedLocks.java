@@ -5,6 +5,7 @@ import io.concord.client.Locks;
 import io.concord.client.RefusedException;
 import io.concord.client.Ttl;
 import io.concord.client.internal.call.Calls;
+import io.concord.core.model.Expiry;
 import io.concord.core.protocol.ErrorCode;
 import io.concord.core.protocol.QueryParameters;
 import io.concord.core.protocol.Routes;
@@ -73,7 +74,7 @@ public record QueuedLocks(
             return new QueuedLocks(
                     calls, coordinator, threads, new Claim.Lifetime.Leased(() -> alive(lease)), isShared);
         }
-        if (ttl.argument() instanceof Duration duration) {
+        if (ttl.expiry() instanceof Expiry.After && ttl.argument() instanceof Duration duration) {
             return new QueuedLocks(calls, coordinator, threads, new Claim.Lifetime.Fixed(duration), isShared);
         }
         throw new IllegalArgumentException("a lock needs a duration as its time to live, or a lease of this client");
