@@ -8,7 +8,8 @@ const rows = (page: Page) => page.locator("tbody").getByRole("row");
 
 async function acquire(store: Store, path: string, owner?: string, wait?: string): Promise<number> {
     const token = owner && (await store.createToken({ name: owner, groups: ["concord-writer"] })).token;
-    return (await store.request<{ token: number }>("POST", path, { query: { ttl: "10m", wait }, token })).token;
+    const headers = { "Idempotency-Key": `${crypto.randomUUID()};instance=shop+on+web-1` };
+    return (await store.request<{ token: number }>("POST", path, { query: { ttl: "10m", wait }, token, headers })).token;
 }
 
 async function auditedReleases(store: Store, token: number): Promise<unknown[]> {
@@ -22,7 +23,7 @@ test("a lock is watched, handed over and released, which is audited", async ({ p
     const path = "/v1/locks/orders~2F42";
     const alices = await acquire(store, path, "alice");
     await logIn(page, "#/coordination");
-    await expect(rows(page)).toHaveText([/orders\/42.*alice.*in 10 min/]);
+    await expect(rows(page)).toHaveText([/orders\/42.*alice.*shop on web-1.*in 10 min/]);
     await expectAccessible(page);
     await page.getByRole("link", { name: "orders/42" }).click();
 

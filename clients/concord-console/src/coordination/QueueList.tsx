@@ -1,4 +1,4 @@
-import { count } from "../ui/format";
+import { count, visible } from "../ui/format";
 import { Empty } from "../ui/Notice";
 import type { Column } from "../ui/Table";
 import { Relative } from "../ui/Time";
@@ -52,6 +52,7 @@ function Summary({ kind, name }: { kind: QueueKind; name: string }) {
             <td class="wraps">
                 {first.owner} {data.holders.length > 1 && <span class="badge">+{count(data.holders.length - 1)}</span>}{" "}
                 {first.shared && <span class="badge">shared</span>} <Announced election={name} place={first} />
+                {first.instance && <div class="muted">{visible(first.instance)}</div>}
             </td>
             <td class="optional muted">
                 <Relative at={first.since} />

@@ -4,7 +4,7 @@ import { ItemTitle } from "../lists/ItemTitle";
 import { pageOf } from "../lists/page";
 import { Pager } from "../lists/Pager";
 import { usePermissions } from "../session/permissions";
-import { count } from "../ui/format";
+import { count, visible } from "../ui/format";
 import { Loaded } from "../ui/Loaded";
 import { Empty } from "../ui/Notice";
 import { useRoute } from "../ui/route";
@@ -46,6 +46,7 @@ export function QueuePanel({ kind, name }: { kind: QueueKind; name: string }) {
                 <td class="wraps">
                     {place.owner} {place.shared && <span class="badge">shared</span>}{" "}
                     <Announced election={name} place={place} />
+                    {place.instance && <div class="muted">{visible(place.instance)}</div>}
                 </td>
                 <td class="optional mono">{token}</td>
                 <td class="optional muted">

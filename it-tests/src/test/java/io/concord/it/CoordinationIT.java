@@ -7,7 +7,9 @@ import io.concord.cli.dev.keys.TokenGroup;
 import jakarta.json.JsonObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.Socket;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Locks, semaphores, elections and services over HTTP and with the command line, at all members of one cluster. */
 @OnBothHosts
@@ -113,6 +116,23 @@ class CoordinationIT {
         assertThat(token(at(2).post(lock() + "?wait=25s"))).isGreaterThan(first);
         assertThat(Duration.ofNanos(System.nanoTime() - sent)).isGreaterThanOrEqualTo(Duration.ofSeconds(2));
         assertThat(Client.code(at(0).post(lock() + "?token=" + first))).isEqualTo("lock-lost");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_caller_that_disconnects_leaves_the_queue(boolean hasRequestId) throws IOException {
+        token(at(0).post(lock() + "?ttl=5m"));
+        var endpoint = at(1).endpoint();
+
+        try (var socket = new Socket(endpoint.getHost(), endpoint.getPort())) {
+            var head = "POST " + lock()
+                    + "?wait=60s HTTP/1.1\r\nHost: localhost\r\nContent-Length: 2\r\nAuthorization: Bearer "
+                    + host.token(TokenGroup.WRITER) + (hasRequestId ? "\r\nIdempotency-Key: " + name : "");
+            socket.getOutputStream().write((head + "\r\n\r\n{}").getBytes(StandardCharsets.US_ASCII));
+            awaitWaiting(1);
+        }
+
+        awaitWaiting(0);
     }
 
     @Test

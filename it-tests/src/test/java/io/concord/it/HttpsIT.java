@@ -17,6 +17,7 @@ import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.HexFormat;
+import java.util.concurrent.Callable;
 import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.BeforeEach;
@@ -51,6 +52,27 @@ class HttpsIT {
         var client = Client.overHttps(server.authority.trusting(), server.port(), server.token(TokenGroup.ADMIN));
 
         assertThat(client.put("https", "value").statusCode()).isEqualTo(201);
+    }
+
+    @Test
+    void a_caller_waits_for_a_lock_only_while_it_is_connected() throws Exception {
+        var token = server.token(TokenGroup.ADMIN);
+        var client = Client.overHttps(server.authority.trusting(), server.port(), token);
+        Callable<Integer> waiting = () -> Client.json(client.send("GET", "/v1/locks/tls", null))
+                .getJsonArray("waiting")
+                .size();
+        client.post("/v1/locks/tls?ttl=5m");
+        assertThat(Client.code(client.post("/v1/locks/tls?wait=1s"))).isEqualTo("lock-held");
+
+        try (var socket = connect()) {
+            var head =
+                    "POST /v1/locks/tls?wait=60s HTTP/1.1\r\nHost: localhost\r\nContent-Length: 0\r\nAuthorization: Bearer "
+                            + token;
+            socket.getOutputStream().write((head + "\r\n\r\n").getBytes(StandardCharsets.US_ASCII));
+            await().atMost(TIMEOUT).until(waiting, count -> count == 1);
+        }
+
+        await().atMost(TIMEOUT).until(waiting, count -> count == 0);
     }
 
     @Test

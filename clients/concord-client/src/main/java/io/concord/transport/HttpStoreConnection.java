@@ -32,6 +32,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -173,6 +174,12 @@ public final class HttpStoreConnection implements StoreConnection, Suspendable {
         var described = ThisProcess.newInstance(application);
         instance = described;
         return described;
+    }
+
+    /** Returns the name of this process for operators. */
+    public String instanceName() {
+        return Objects.requireNonNullElseGet(instance, () -> ThisProcess.newInstance(""))
+                .name();
     }
 
     @Override

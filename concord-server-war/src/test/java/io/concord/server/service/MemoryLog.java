@@ -86,4 +86,8 @@ public class MemoryLog implements ReplicatedLog {
     public boolean knowsClusterTime() {
         return true;
     }
+
+    public void reach(int formatLevel) {
+        keyspace.reach(formatLevel);
+    }
 }

@@ -2,7 +2,10 @@ package io.concord.embedded.node;
 
 import io.concord.server.config.HttpsSettings;
 import io.concord.server.http.admission.Wire;
+import io.concord.server.http.requests.RequestContext;
 import java.net.InetAddress;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.apache.catalina.connector.Connector;
 import org.apache.catalina.connector.Request;
 import org.apache.catalina.connector.Response;
@@ -45,6 +48,9 @@ final class LoopbackConnector extends Connector {
         return new Request(this, head) {
             @Override
             public Object getAttribute(String name) {
+                if (name.equals(RequestContext.DISCONNECTED)) {
+                    return (Supplier<BooleanSupplier>) () -> RecordingProtocol.disconnected(head);
+                }
                 if (name.equals(Wire.RECEIVED) && super.getAttribute(name) == null) {
                     setAttribute(name, RecordingProtocol.takeHead(head));
                 }

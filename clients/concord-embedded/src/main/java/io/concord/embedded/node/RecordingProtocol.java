@@ -1,11 +1,13 @@
 package io.concord.embedded.node;
 
+import io.concord.server.http.admission.CallerSocket;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import org.apache.coyote.Processor;
 import org.apache.coyote.Request;
 import org.apache.coyote.http11.Http11NioProtocol;
@@ -48,6 +50,11 @@ final class RecordingProtocol extends Http11NioProtocol {
         return ((RecordingProcessor) request.getNote(PROCESSOR_NOTE)).takeHead();
     }
 
+    /** Returns a test of whether the caller of a running request has closed its connection. */
+    static BooleanSupplier disconnected(Request request) {
+        return ((RecordingProcessor) request.getNote(PROCESSOR_NOTE)).socket()::isClosed;
+    }
+
     @Override
     protected Processor createProcessor() {
         var processor = new RecordingProcessor(this);
@@ -77,6 +84,11 @@ final class RecordingProtocol extends Http11NioProtocol {
                 }
             }
             return super.dispatchEndRequest();
+        }
+
+        CallerSocket socket() {
+            return new CallerSocket(
+                    ((NioChannel) Objects.requireNonNull(getSocketWrapper()).getSocket()).getIOChannel(), false);
         }
 
         String takeHead() {

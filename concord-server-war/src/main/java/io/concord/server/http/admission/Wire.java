@@ -1,6 +1,7 @@
 package io.concord.server.http.admission;
 
 import io.concord.server.config.ShippedServer;
+import io.concord.server.http.requests.RequestContext;
 import jakarta.servlet.ServletRequest;
 import jakarta.servlet.ServletRequestWrapper;
 import jakarta.servlet.http.HttpServletRequest;
@@ -9,10 +10,13 @@ import java.lang.System.Logger.Level;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,6 +64,7 @@ public final class Wire {
             if (ShippedServer.isRunning()) {
                 KeptConnections.prepare(message);
             }
+            request.setAttribute(RequestContext.DISCONNECTED, (Supplier<BooleanSupplier>) () -> disconnected(message));
             var buffers = (Object[]) value(message, "parseBuffers");
             var last = (Integer) value(message, "parseIndex");
             var text = new StringBuilder();
@@ -76,6 +81,18 @@ public final class Wire {
                         e);
             }
             return Optional.empty();
+        }
+    }
+
+    private static BooleanSupplier disconnected(Object message) {
+        try {
+            var link = value(value(message, "myHSC"), "myTSC");
+            boolean isEncrypted = link.getClass().getSimpleName().equals("SSLConnectionLink");
+            var socket = value(isEncrypted ? value(link, "deviceServiceContext") : link, "socketIOChannel");
+            return new CallerSocket((SocketChannel) value(socket, "channel"), isEncrypted)::isClosed;
+        } catch (ReflectiveOperationException | RuntimeException e) {
+            LOG.log(Level.DEBUG, "the socket of a request cannot be found, so its caller counts as connected", e);
+            return () -> false;
         }
     }
 

@@ -83,6 +83,7 @@ final class Connection extends Endpoint {
     @Override
     public void onClose(Session closed, CloseReason reason) {
         all.remove(this);
+        peer.disconnect();
         cancelTimeLimit();
         Objects.requireNonNull(answers, "it is set when the connection opens").close();
     }

@@ -13,6 +13,7 @@ import io.concord.server.http.entries.TransactionResource;
 import io.concord.server.http.problems.FailureMapper;
 import io.concord.server.http.problems.Problem;
 import io.concord.server.http.requests.BoundedBody;
+import io.concord.server.http.requests.RequestContext;
 import io.concord.server.http.requests.Requests;
 import io.concord.server.service.BatchService;
 import io.concord.server.service.Deadline;
@@ -29,6 +30,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Serves the requests that arrive over standing connections, by the same rules as those by HTTP. */
@@ -142,6 +145,7 @@ public class ConnectionCalls {
                 ResourceMethods.Match match, Admission.Admitted admitted, Deadline deadline) {
             var asked = new FrameRequest(request, single.orElseThrow(), admitted.caller(), admitted.identity());
             asked.setRemoteAddr(peer.line().address());
+            asked.setAttribute(RequestContext.DISCONNECTED, (Supplier<BooleanSupplier>) () -> peer::isDisconnected);
             // These resources check this, too, but would block until the cluster confirms a refusal.
             var resource = match.method().getDeclaringClass();
             var response = resource == TransactionResource.class || resource == ReportResource.class

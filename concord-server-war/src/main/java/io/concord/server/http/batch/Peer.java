@@ -9,6 +9,7 @@ import io.concord.server.service.Caller;
 final class Peer {
     private final RequestLine line;
     private volatile Caller caller;
+    private volatile boolean isDisconnected;
 
     /** @param handshake the request that opened the connection */
     Peer(RequestLine handshake, Caller caller) {
@@ -34,5 +35,13 @@ final class Peer {
     /** Sets the caller of a new token. */
     void setCaller(Caller known) {
         caller = known;
+    }
+
+    void disconnect() {
+        isDisconnected = true;
+    }
+
+    boolean isDisconnected() {
+        return isDisconnected;
     }
 }

@@ -5,6 +5,7 @@ import static io.concord.server.json.JsonFactory.JSON;
 import io.concord.core.model.Entry;
 import io.concord.core.model.Escaped;
 import io.concord.core.protocol.ErrorCode;
+import io.concord.core.protocol.client.LockInstance;
 import io.concord.server.http.entries.EntryJson;
 import io.concord.server.http.entries.ValueJson;
 import io.concord.server.http.problems.Problem;
@@ -56,6 +57,7 @@ record QueueJson(EntryJson entries) {
         var place = JSON.createObjectBuilder()
                 .add("owner", entry.author().subject())
                 .add("since", Instant.ofEpochMilli(entry.writtenMillis()).toString());
+        LockInstance.nameIn(entry.tags()).ifPresent(name -> place.add("instance", name));
         entries.addExpiry(place, entry);
         if (queue.isShared(entry)) {
             place.add("shared", true);

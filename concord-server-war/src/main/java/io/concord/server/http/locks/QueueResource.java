@@ -6,6 +6,7 @@ import io.concord.core.model.Escaped;
 import io.concord.core.model.Expiry;
 import io.concord.core.model.Value;
 import io.concord.core.protocol.Durations;
+import io.concord.core.protocol.Headers;
 import io.concord.core.protocol.QueryParameters;
 import io.concord.server.config.NodeConfig;
 import io.concord.server.http.entries.EntryJson;
@@ -13,8 +14,10 @@ import io.concord.server.http.entries.EntryResponses;
 import io.concord.server.http.entries.ExpiryParameters;
 import io.concord.server.http.entries.StoreResource;
 import io.concord.server.http.problems.ProblemFailure;
+import io.concord.server.http.requests.BoundedBody;
 import io.concord.server.http.requests.Query;
 import io.concord.server.http.requests.RequestContext;
+import io.concord.server.http.requests.Requests;
 import io.concord.server.service.RequestFailure;
 import io.concord.server.service.StoreService;
 import io.concord.server.service.WriteContext;
@@ -29,6 +32,7 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
 import java.util.HashSet;
@@ -51,6 +55,7 @@ public abstract class QueueResource extends StoreResource {
             QueryParameters.WAIT);
 
     private static final Duration TTL = Duration.ofSeconds(30);
+    private static final int IGNORED_BYTES_MAX = 256;
 
     /**
      * Longest wait of a caller that keeps its place with a lease. Without one, the time to live of the entry includes the wait.
@@ -109,7 +114,12 @@ public abstract class QueueResource extends StoreResource {
         var expiry = lease.map(Expiry::withLease)
                 .orElseGet(() -> Expiry.after(ttl.plus(wait).toMillis()));
         var claim = new LockService.Claim(
-                name, value(name, query, body), expiry, wait, RequestContext.rateLimited(request));
+                name,
+                value(name, query, body),
+                expiry,
+                wait,
+                RequestContext.rateLimited(request),
+                connection(wait, body));
         return locks.acquire(write, claim).thenApply(claimed -> {
             claimed.heldBy().ifPresent(holder -> {
                 throw new ProblemFailure(json.heldBy(name, holder));
@@ -120,6 +130,21 @@ public abstract class QueueResource extends StoreResource {
                     name.toString(),
                     written -> EntryResponses.json(held(name, written.revision(), lease, ttl), written.revision()));
         });
+    }
+
+    private LockService.Connection connection(Duration wait, InputStream body) {
+        return new LockService.Connection(
+                !wait.isZero() && skipToEnd(body) ? RequestContext.disconnected(request) : () -> false,
+                Requests.single(request, Headers.IDEMPOTENCY_KEY).isPresent());
+    }
+
+    /** Returns whether the body has ended. Its bytes would hide the end of the connection. */
+    private static boolean skipToEnd(InputStream body) {
+        try {
+            return body.readNBytes(IGNORED_BYTES_MAX).length < IGNORED_BYTES_MAX;
+        } catch (IOException e) {
+            throw BoundedBody.cutOff();
+        }
     }
 
     private CompletionStage<Response> keep(LockName name, Query query, WriteContext write, Duration ttl) {

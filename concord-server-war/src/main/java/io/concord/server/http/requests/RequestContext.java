@@ -2,10 +2,15 @@ package io.concord.server.http.requests;
 
 import io.concord.server.service.Caller;
 import jakarta.servlet.http.HttpServletRequest;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Data that the filters, the resource and the exception mapper share during one request. */
 public final class RequestContext {
+    /** Attribute with a supplier of the result of {@link #disconnected}. Few requests need it, so it is made on demand. */
+    public static final String DISCONNECTED = "io.concord.disconnected";
+
     private static final String ARRIVAL = "io.concord.arrival";
     private static final String CALLER = "io.concord.caller";
     private static final String RATE_LIMITED = "io.concord.rate-limited";
@@ -52,5 +57,13 @@ public final class RequestContext {
 
     public static @Nullable String requestId(HttpServletRequest request) {
         return (String) request.getAttribute(REQUEST_ID);
+    }
+
+    /** Returns a test of whether the caller has closed its connection. Any thread may use it after the body has been read. */
+    public static BooleanSupplier disconnected(HttpServletRequest request) {
+        return request.getAttribute(DISCONNECTED) instanceof Supplier<?> source
+                        && source.get() instanceof BooleanSupplier test
+                ? test
+                : () -> false;
     }
 }

@@ -1,33 +1,27 @@
 package io.concord.server.service.locks;
 
-import io.concord.core.model.Comparison;
 import io.concord.core.model.Entry;
 import io.concord.core.model.EntryName;
 import io.concord.core.model.Expiry;
-import io.concord.core.model.Key;
-import io.concord.core.model.Namespace;
 import io.concord.core.model.Precondition;
 import io.concord.core.model.Value;
 import io.concord.core.operation.DataOperation;
 import io.concord.core.operation.DataOutcome;
 import io.concord.core.operation.Refusal;
 import io.concord.core.operation.Reply;
-import io.concord.core.operation.Transaction;
 import io.concord.core.protocol.ErrorCode;
 import io.concord.core.state.KeyspaceView;
-import io.concord.server.service.Deadline;
 import io.concord.server.service.Fence;
 import io.concord.server.service.IndeterminateException;
 import io.concord.server.service.RequestFailure;
 import io.concord.server.service.StoreService;
-import io.concord.server.service.UnavailableException;
 import io.concord.server.service.WriteContext;
 import io.concord.server.service.watch.WatchHub;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 
 /**
  * Acquires, keeps and releases locks, semaphores and elections on behalf of a caller.
@@ -56,7 +50,20 @@ public final class LockService {
      * @param timeout how long the entry stays in the queue without holding the lock
      * @param identity whose waiting requests are counted together
      */
-    public record Claim(LockName name, Value value, Expiry expiry, Duration timeout, Object identity) {}
+    public record Claim(
+            LockName name, Value value, Expiry expiry, Duration timeout, Object identity, Connection connection) {
+        /** Creates the claim of a caller that stays connected. */
+        public Claim(LockName name, Value value, Expiry expiry, Duration timeout, Object identity) {
+            this(name, value, expiry, timeout, identity, new Connection(() -> false, true));
+        }
+    }
+
+    /**
+     * The connection on which a caller waits.
+     *
+     * @param canRetry whether the caller knows the id of its request
+     */
+    public record Connection(BooleanSupplier isClosed, boolean canRetry) {}
 
     /**
      * The answer to a claim.
@@ -75,15 +82,15 @@ public final class LockService {
      */
     public CompletionStage<Claimed> acquire(WriteContext context, Claim claim) {
         var allowed = store.readSince(0, context.caller(), claim.name().joining(), context.deadline());
-        var acquisition = new Acquisition(context, claim);
+        var acquisition = new Acquisition(store, turns, context, claim);
         if (claim.timeout().isZero()) {
-            return allowed.thenCompose(view -> acquisition.join());
+            return allowed.thenCompose(acquisition::join);
         }
         return allowed.thenCompose(view -> {
             var place = watches.reserve(claim.identity());
             // In a stage, so that the place is also released if the request is refused at once.
-            return CompletableFuture.completedFuture(acquisition)
-                    .thenCompose(Acquisition::join)
+            return CompletableFuture.completedFuture(view)
+                    .thenCompose(acquisition::join)
                     .whenComplete((claimed, failure) -> place.release());
         });
     }
@@ -143,108 +150,5 @@ public final class LockService {
         return store.changingAllowed(context.caller(), context.deadline())
                 .thenCompose(allowed ->
                         store.readSince(fence.token(), context.caller(), fence.permissions(), context.deadline()));
-    }
-
-    /** One attempt of a request for a lock. */
-    private final class Acquisition {
-        private final WriteContext context;
-        private final Claim claim;
-        private final EntryName at;
-        private final Deadline end;
-
-        Acquisition(WriteContext context, Claim claim) {
-            this.context = context;
-            this.claim = claim;
-            this.at = named(new Key(claim.name().prefix() + context.derivedId()));
-            this.end = Deadline.in(claim.timeout());
-        }
-
-        /** Adds the entry to the queue. If an earlier attempt has done so, goes on with its entry. */
-        CompletionStage<Claimed> join() {
-            var put = new DataOperation.Put(at, claim.value(), Precondition.absent(), claim.expiry(), false);
-            return store.write(context, put).thenCompose(reply -> {
-                if (reply.outcome() instanceof Refusal.PreconditionFailed existing) {
-                    long revision = existing.entryRevision();
-                    return joined(new Reply(new DataOutcome.Written(revision, revision, 1, Optional.empty()), true));
-                }
-                return reply.outcome() instanceof Refusal
-                        ? CompletableFuture.completedFuture(new Claimed(reply, Optional.empty()))
-                        : joined(reply);
-            });
-        }
-
-        private CompletionStage<Claimed> joined(Reply reply) {
-            long token = reply.outcome().revision();
-            // The entry of an earlier attempt may be gone, which only the newest view tells.
-            var view = reply.replayed()
-                    ? newest()
-                    : store.readSince(
-                            token, context.caller(), List.of(claim.name().reading()), context.deadline());
-            return view.thenCompose(seen -> decide(reply, seen)).exceptionallyCompose(this::keepingPlace);
-        }
-
-        private CompletionStage<Claimed> decide(Reply reply, KeyspaceView view) {
-            long token = reply.outcome().revision();
-            var queue = LockQueue.in(view, claim.name());
-            var own = queue.entries().stream()
-                    .filter(entry -> entry.key().equals(at.key()) && entry.revision() == token)
-                    .findFirst()
-                    .orElseThrow(() -> new Fence(claim.name().prefix(), token).lost());
-            if (queue.holders().contains(own)) {
-                return CompletableFuture.completedFuture(new Claimed(reply, Optional.empty()));
-            }
-            return end.hasPassed()
-                    ? leave(reply, queue, own)
-                    : turns.await(claim.name(), token, Duration.ofMillis(end.remainingMillis()))
-                            .thenCompose(woken -> decide(reply, present()));
-        }
-
-        /** Removes the entry, unless the lock has become free in the meantime. */
-        private CompletionStage<Claimed> leave(Reply reply, LockQueue queue, Entry own) {
-            var blocked = queue.blockersOf(own).stream()
-                    .<Comparison>map(blocker -> new Comparison.Numeric(
-                            named(blocker.key()),
-                            Comparison.Field.REVISION,
-                            Comparison.Relation.EQUAL,
-                            blocker.revision()))
-                    .toList();
-            var delete = new DataOperation.Delete(at, Precondition.revisionIn(own.revision()), false);
-            return store.write(context.next(), new Transaction(blocked, List.of(delete), List.of()))
-                    .thenCompose(left -> left.outcome() instanceof DataOutcome.Executed executed && executed.succeeded()
-                            ? CompletableFuture.completedFuture(new Claimed(
-                                    reply, Optional.of(queue.entries().get(0))))
-                            : newest().thenCompose(later -> decide(reply, later)));
-        }
-
-        /**
-         * Returns what this node knows. If the entry holds the lock there, it did so after the request came. That is enough: how
-         * long the lock is certainly the caller's counts from when the request was sent.
-         */
-        private KeyspaceView present() {
-            return store.readStale(context.caller(), List.of(claim.name().reading()));
-        }
-
-        /** Returns a view that has every acknowledged write, so that a retry does not get a lock that is lost. */
-        private CompletionStage<KeyspaceView> newest() {
-            return store.read(
-                    context.caller(),
-                    List.of(claim.name().reading()),
-                    context.next().deadline());
-        }
-
-        /** Replaces a failure that leaves the request in the queue. The new message explains how to keep the place. */
-        private CompletionStage<Claimed> keepingPlace(Throwable thrown) {
-            var failure = RequestFailure.causeOf(thrown);
-            return CompletableFuture.failedFuture(
-                    failure instanceof UnavailableException
-                            ? new IndeterminateException("the request may be in the queue of " + claim.name()
-                                    + ". Send it again with the same Idempotency-Key to keep its place ("
-                                    + failure.getMessage() + ")")
-                            : failure);
-        }
-
-        private static EntryName named(Key key) {
-            return new EntryName(Namespace.DEFAULT, key);
-        }
     }
 }

@@ -1,6 +1,7 @@
 package io.concord.server.service.locks;
 
 import io.concord.core.model.Entry;
+import io.concord.core.model.EntryName;
 import io.concord.core.state.KeyspaceView;
 import io.concord.server.service.IndeterminateException;
 import io.concord.server.service.NamedThreads;
@@ -8,6 +9,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -17,6 +19,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -25,6 +28,8 @@ import java.util.stream.Collectors;
  * now or is gone. {@link #signal} announces new commits and never blocks. Each commit is examined once.
  */
 public final class Turns implements AutoCloseable {
+    private static final long CHECK_MILLIS = 500;
+
     /** A waiting request, by the revision of its entry. */
     private record Waiter(LockName name, long token) {}
 
@@ -84,6 +89,27 @@ public final class Turns implements AutoCloseable {
         signal();
         var timeout = timer.schedule(() -> turn.complete(null), time.toMillis(), TimeUnit.MILLISECONDS);
         return turn.whenCompleteAsync((done, failure) -> timeout.cancel(false), threads);
+    }
+
+    /** Like {@link #await(LockName, long, Duration)}, but also ends soon after a condition holds that no commit announces. */
+    CompletableFuture<Void> await(LockName name, long token, Duration time, BooleanSupplier condition) {
+        var woken = await(name, token, time);
+        var turn = waiting.get(new Waiter(name, token));
+        var check = timer.scheduleWithFixedDelay(
+                () -> {
+                    if (turn != null && condition.getAsBoolean()) {
+                        turn.complete(null);
+                    }
+                },
+                CHECK_MILLIS,
+                CHECK_MILLIS,
+                TimeUnit.MILLISECONDS);
+        return woken.whenComplete((done, failure) -> check.cancel(false));
+    }
+
+    /** Returns an entry as this node knows it. */
+    Optional<Entry> find(EntryName at) {
+        return newest.get().get(at);
     }
 
     int waiting() {

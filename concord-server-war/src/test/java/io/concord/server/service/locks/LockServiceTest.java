@@ -2,8 +2,10 @@ package io.concord.server.service.locks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
+import static org.awaitility.Awaitility.await;
 
 import io.concord.core.access.Role;
+import io.concord.core.format.FormatLevel;
 import io.concord.core.model.Author;
 import io.concord.core.model.Entry;
 import io.concord.core.model.Expiry;
@@ -328,5 +330,71 @@ class LockServiceTest {
         var refused = locks.acquire(reader, claim);
 
         assertThat(failure(refused).code()).isEqualTo(ErrorCode.FORBIDDEN);
+    }
+
+    @Test
+    void a_caller_that_disconnects_leaves_the_queue_after_five_seconds() {
+        token(ask("a", Duration.ZERO));
+        disconnect(locks, "b", true);
+        assertThat(queue(NIGHTLY)).containsExactly("a", "b");
+
+        log.pass(6_000);
+
+        assertThat(queue(NIGHTLY)).containsExactly("a");
+    }
+
+    @Test
+    void a_caller_without_a_request_id_leaves_at_once() {
+        token(ask("a", Duration.ZERO));
+
+        disconnect(locks, "b", false);
+
+        assertThat(queue(NIGHTLY)).containsExactly("a");
+    }
+
+    @Test
+    void a_retry_that_finds_its_turn_has_the_whole_time_to_live() {
+        long first = token(ask("a", Duration.ZERO));
+        disconnect(locks, "b", true);
+        release(first);
+
+        assertThat(token(ask("b", LONG))).isEqualTo(first + 1);
+        log.pass(LONG.toMillis());
+
+        assertThat(queue(NIGHTLY)).containsExactly("b");
+    }
+
+    @Test
+    void a_retry_keeps_its_place_when_another_member_notices_the_disconnection_later() {
+        token(ask("a", Duration.ZERO));
+        var retry = ask("b", LONG);
+
+        try (var otherMember = new Turns(log::localView, Runnable::run)) {
+            disconnect(new LockService(store, otherMember, watches), "b", true);
+        }
+
+        await().until(() -> !LockQueue.in(log.localView(), NIGHTLY)
+                .entries()
+                .get(1)
+                .lifetime()
+                .hasLease());
+        log.pass(6_000);
+        assertThat(queue(NIGHTLY)).containsExactly("a", "b");
+        assertThat(retry).isNotDone();
+    }
+
+    private void disconnect(LockService member, String caller, boolean canRetry) {
+        log.reach(FormatLevel.EIGHTH);
+        var claim = new LockService.Claim(
+                NIGHTLY,
+                LockQueue.sharing(false),
+                Expiry.after(TTL.plus(LONG).toMillis()),
+                LONG,
+                caller,
+                new LockService.Connection(() -> true, canRetry));
+        assertThat(member.acquire(by(caller, caller), claim))
+                .failsWithin(TTL)
+                .withThrowableThat()
+                .withMessageContaining("the connection was closed");
     }
 }

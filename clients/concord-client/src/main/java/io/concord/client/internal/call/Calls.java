@@ -9,6 +9,7 @@ import io.concord.core.operation.Outcome;
 import io.concord.core.operation.Reply;
 import io.concord.core.protocol.batch.BatchOperation;
 import io.concord.core.protocol.client.Json;
+import io.concord.core.protocol.client.LockInstance;
 import io.concord.transport.HttpStoreConnection;
 import io.concord.transport.Request;
 import java.time.Duration;
@@ -22,12 +23,19 @@ public final class Calls {
     private final Duration timeout;
     private final ApiAccess api;
     private final Registrations registrations;
+    private final String lockSuffix;
 
     public Calls(HttpStoreConnection connection, Duration timeout, ApiAccess api) {
         this.connection = connection;
         this.timeout = timeout;
         this.api = api;
+        this.lockSuffix = LockInstance.suffix(connection.instanceName());
         this.registrations = new Registrations(timeout);
+    }
+
+    /** Returns the end of the request ids of locks, which names this instance. */
+    public String lockSuffix() {
+        return lockSuffix;
     }
 
     public ApiAccess api() {

@@ -65,7 +65,7 @@ sealed class RemoteQueue implements LockQueue permits Downgrade {
                 ? request.with(QueryParameters.TTL, place.ttlAfter(wait))
                 : request.with(QueryParameters.LEASE, place.leaseId());
         return calls.ask(lasting.with(QueryParameters.WAIT, wait)
-                        .withHeader(Headers.IDEMPOTENCY_KEY, place.id())
+                        .withHeader(Headers.IDEMPOTENCY_KEY, place.id() + calls.lockSuffix())
                         .heldFor(wait))
                 .thenApply(answer -> answer.get("token").number());
     }

@@ -1,0 +1,230 @@
+package io.concord.server.service.locks;
+
+import io.concord.core.format.FormatLevel;
+import io.concord.core.model.Comparison;
+import io.concord.core.model.Entry;
+import io.concord.core.model.EntryName;
+import io.concord.core.model.Expiry;
+import io.concord.core.model.Key;
+import io.concord.core.model.Namespace;
+import io.concord.core.model.Precondition;
+import io.concord.core.model.Tags;
+import io.concord.core.operation.DataOperation;
+import io.concord.core.operation.DataOutcome;
+import io.concord.core.operation.Refusal;
+import io.concord.core.operation.Reply;
+import io.concord.core.operation.Transaction;
+import io.concord.core.protocol.client.LockInstance;
+import io.concord.core.state.KeyspaceView;
+import io.concord.server.service.Deadline;
+import io.concord.server.service.Fence;
+import io.concord.server.service.IndeterminateException;
+import io.concord.server.service.RequestFailure;
+import io.concord.server.service.StoreService;
+import io.concord.server.service.UnavailableException;
+import io.concord.server.service.WriteContext;
+import io.concord.server.service.locks.LockService.Claim;
+import io.concord.server.service.locks.LockService.Claimed;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
+
+/**
+ * One attempt of a request for a lock.
+ *
+ * <p>A caller that has disconnected may be retrying at another member, so its entry is not deleted. The entry gets a short <i>grace lease</i>
+ * instead, and only while it is blocked. A retry therefore sees that lease before it can report the lock as held, and removes it first.
+ */
+final class Acquisition {
+    private static final long GRACE_MILLIS = 5_000;
+
+    private final StoreService store;
+    private final Turns turns;
+    private final WriteContext context;
+    private final Claim claim;
+    private final EntryName at;
+    private final Deadline end;
+
+    Acquisition(StoreService store, Turns turns, WriteContext context, Claim claim) {
+        this.store = store;
+        this.turns = turns;
+        this.context = context;
+        this.claim = claim;
+        this.at = named(new Key(claim.name().prefix() + context.derivedId()));
+        this.end = Deadline.in(claim.timeout());
+    }
+
+    /** Adds the entry to the queue. If an earlier attempt has done so, goes on with its entry. */
+    CompletionStage<Claimed> join(KeyspaceView view) {
+        return putNamed(view).thenCompose(reply -> {
+            if (reply.outcome() instanceof Refusal.PreconditionFailed existing) {
+                long revision = existing.entryRevision();
+                return joined(new Reply(new DataOutcome.Written(revision, revision, 1, Optional.empty()), true));
+            }
+            return reply.outcome() instanceof Refusal
+                    ? CompletableFuture.completedFuture(new Claimed(reply, Optional.empty()))
+                    : joined(reply);
+        });
+    }
+
+    /** All attempts must be the same command, and members before level 8 write no name. The level can rise between two attempts. */
+    private CompletionStage<Reply> putNamed(KeyspaceView view) {
+        var tags = LockInstance.tags(context.requestId());
+        boolean isNamed = view.hasReached(FormatLevel.EIGHTH);
+        return put(isNamed ? tags : Tags.NONE)
+                .thenCompose(reply -> reply.outcome() instanceof Refusal.RequestIdReused && !tags.isEmpty()
+                        ? put(isNamed ? Tags.NONE : tags)
+                        : CompletableFuture.completedFuture(reply));
+    }
+
+    private CompletionStage<Reply> put(Tags tags) {
+        return store.write(
+                context, new DataOperation.Put(at, claim.value(), Precondition.absent(), claim.expiry(), false, tags));
+    }
+
+    private CompletionStage<Claimed> joined(Reply reply) {
+        long token = reply.outcome().revision();
+        // The entry of an earlier attempt may be gone, which only the newest view tells.
+        var view = reply.replayed()
+                ? newest()
+                : store.readSince(token, context.caller(), List.of(claim.name().reading()), context.deadline());
+        return view.thenCompose(seen -> decide(reply, seen)).exceptionallyCompose(this::keepingPlace);
+    }
+
+    private CompletionStage<Claimed> decide(Reply reply, KeyspaceView view) {
+        long token = reply.outcome().revision();
+        var queue = LockQueue.in(view, claim.name());
+        var own = queue.entries().stream()
+                .filter(entry -> entry.key().equals(at.key()) && entry.revision() == token)
+                .findFirst()
+                .orElseThrow(() -> new Fence(claim.name().prefix(), token).lost());
+        if (hasGraceLease(own)) {
+            return resume(reply, own);
+        }
+        if (queue.holders().contains(own)) {
+            return CompletableFuture.completedFuture(new Claimed(reply, Optional.empty()));
+        }
+        if (end.hasPassed()) {
+            return leave(reply, queue, own);
+        }
+        // A member before level 8 would not remove a grace lease.
+        BooleanSupplier hasLeft =
+                view.hasReached(FormatLevel.EIGHTH) || !claim.connection().canRetry()
+                        ? claim.connection().isClosed()
+                        : () -> false;
+        return turns.await(
+                        claim.name(),
+                        token,
+                        Duration.ofMillis(end.remainingMillis()),
+                        () -> hasLeft.getAsBoolean()
+                                || turns.find(at).filter(this::hasGraceLease).isPresent())
+                .thenCompose(woken -> hasLeft.getAsBoolean() ? abandon(token) : decide(reply, present()));
+    }
+
+    private boolean hasGraceLease(Entry own) {
+        return own.lifetime().hasLease()
+                && !claim.expiry().equals(Expiry.withLease(own.lifetime().leaseId()));
+    }
+
+    /** Replaces the grace lease. The comparison keeps a late attempt from changing the time of a holder. */
+    private CompletionStage<Claimed> resume(Reply reply, Entry own) {
+        var hasLease = new Comparison.Numeric(
+                at,
+                Comparison.Field.LEASE,
+                Comparison.Relation.EQUAL,
+                own.lifetime().leaseId());
+        return touchIf(List.of(hasLease), own.revision(), claim.expiry()).thenCompose(touched -> {
+            if (touched.outcome() instanceof Refusal) {
+                throw new Fence(claim.name().prefix(), own.revision()).lost();
+            }
+            return newest().thenCompose(later -> decide(reply, later));
+        });
+    }
+
+    private CompletionStage<Claimed> abandon(long token) {
+        CompletionStage<?> left = claim.connection().canRetry()
+                ? store.write(context.next(), new DataOperation.GrantLease(GRACE_MILLIS))
+                        .thenCompose(granted -> attachGraceLease(granted, token, present()))
+                : store.write(context.next(), new DataOperation.Delete(at, Precondition.revisionIn(token), false));
+        return left.thenApply(done -> {
+            throw new IndeterminateException("the connection was closed, so the request leaves the queue of "
+                    + claim.name() + "; keep the connection open while you wait");
+        });
+    }
+
+    /** Does nothing if the entry holds the lock, or if the caller may have no further lease. */
+    private CompletionStage<Reply> attachGraceLease(Reply granted, long token, KeyspaceView view) {
+        var queue = LockQueue.in(view, claim.name());
+        var own = view.get(at)
+                .filter(entry -> entry.revision() == token && !queue.holders().contains(entry));
+        if (own.isEmpty() || !(granted.outcome() instanceof DataOutcome.LeaseAlive lease)) {
+            return CompletableFuture.completedFuture(granted);
+        }
+        return touchIf(stillBlocked(queue, own.get()), token, Expiry.withLease(lease.leaseId()))
+                .thenCompose(
+                        touched -> touched.outcome() instanceof DataOutcome.Executed executed && !executed.succeeded()
+                                ? newest().thenCompose(later -> attachGraceLease(granted, token, later))
+                                : CompletableFuture.completedFuture(touched));
+    }
+
+    private CompletionStage<Reply> touchIf(List<Comparison> conditions, long token, Expiry expiry) {
+        return store.write(
+                context.next(),
+                new Transaction(
+                        conditions,
+                        List.of(new DataOperation.Touch(at, Precondition.revisionIn(token), expiry)),
+                        List.of()));
+    }
+
+    /** Removes the entry, unless the lock has become free in the meantime. */
+    private CompletionStage<Claimed> leave(Reply reply, LockQueue queue, Entry own) {
+
+        var delete = new DataOperation.Delete(at, Precondition.revisionIn(own.revision()), false);
+        return store.write(context.next(), new Transaction(stillBlocked(queue, own), List.of(delete), List.of()))
+                .thenCompose(left -> left.outcome() instanceof DataOutcome.Executed executed && executed.succeeded()
+                        ? CompletableFuture.completedFuture(
+                                new Claimed(reply, Optional.of(queue.entries().get(0))))
+                        : newest().thenCompose(later -> decide(reply, later)));
+    }
+
+    /**
+     * Returns what this node knows. If the entry holds the lock there, it did so after the request came. That is enough: how
+     * long the lock is certainly the caller's counts from when the request was sent.
+     */
+    private KeyspaceView present() {
+        return store.readStale(context.caller(), List.of(claim.name().reading()));
+    }
+
+    /** Returns a view that has every acknowledged write, so that a retry does not get a lock that is lost. */
+    private CompletionStage<KeyspaceView> newest() {
+        return store.read(
+                context.caller(),
+                List.of(claim.name().reading()),
+                context.next().deadline());
+    }
+
+    /** Replaces a failure that leaves the request in the queue. The new message explains how to keep the place. */
+    private CompletionStage<Claimed> keepingPlace(Throwable thrown) {
+        var failure = RequestFailure.causeOf(thrown);
+        return CompletableFuture.failedFuture(
+                failure instanceof UnavailableException
+                        ? new IndeterminateException("the request may be in the queue of " + claim.name()
+                                + ". Send it again with the same Idempotency-Key to keep its place ("
+                                + failure.getMessage() + ")")
+                        : failure);
+    }
+
+    private static EntryName named(Key key) {
+        return new EntryName(Namespace.DEFAULT, key);
+    }
+
+    private static List<Comparison> stillBlocked(LockQueue queue, Entry own) {
+        return queue.blockersOf(own).stream()
+                .<Comparison>map(blocker -> new Comparison.Numeric(
+                        named(blocker.key()), Comparison.Field.REVISION, Comparison.Relation.EQUAL, blocker.revision()))
+                .toList();
+    }
+}
