@@ -19,7 +19,7 @@ class HealthTest {
                     patient.address = address;
                     patient.faults = List.of(faults);
                 })
-                .view();
+                .clusterView();
     }
 
     @Test
@@ -52,7 +52,7 @@ class HealthTest {
     @Test
     void without_a_leader_no_node_is_ready() {
         var health = new Health(List.of(Patient.changed("n2", patient -> patient.leader = Optional.empty())
-                .view()));
+                .clusterView()));
 
         assertThat(health.unready("n2")).map(Fault::check).contains(Check.LEADER);
     }

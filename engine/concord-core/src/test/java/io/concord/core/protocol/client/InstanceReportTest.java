@@ -23,7 +23,8 @@ class InstanceReportTest {
                 7,
                 text,
                 true,
-                List.of(new InstanceReport.Table(text, 3)));
+                List.of(new InstanceReport.Table(text, 3)),
+                InstanceReport.KeyKinds.COMPLEX);
         var report = new InstanceReport(
                 new ClientInstance("1f", text, "web-1", 4507, "1.0"),
                 2,
