@@ -64,7 +64,7 @@ class EverydayJobsTest {
         var lock = concord.locks().reentrantLock("report");
         lock.lock();
 
-        assertThat(concord.entries().list("locks/report/").get(0).tags())
+        assertThat(concord.entries().list("locks/report/").iterator().next().tags())
                 .singleElement()
                 .asString()
                 .endsWith("(pid " + ProcessHandle.current().pid() + ")");

@@ -117,10 +117,10 @@ class TransactionJsonTest {
                     {'then':[{'op':'put','key':'a','value':1,'expires':'2026-12-01T11:00Z'}]}  | give a ttl
                     {'then':[{'op':'delete','key':'a','revision':7}]}                          | revision
                     {'then':[{'op':'put','key':'a','value':1,'revision':'7'}]}                 | whole number
-            {'then':[{'op':'increment','key':'a','window':'2s','ttl':'2s'}]} | only one of them
-            {'then':[{'op':'increment','key':'a','window':'2s','lease':7}]} | only one of them
-            {'then':[{'op':'increment','key':'a','window':'never'}]} | from 1ms
-            {'then':[{'op':'touch','key':'a','window':'2s'}]} | is not known
+                    {'then':[{'op':'increment','key':'a','window':'2s','ttl':'2s'}]} | only one of them
+                    {'then':[{'op':'increment','key':'a','window':'2s','lease':7}]} | only one of them
+                    {'then':[{'op':'increment','key':'a','window':'never'}]} | from 1ms
+                    {'then':[{'op':'touch','key':'a','window':'2s'}]} | is not known
                     """, quoteCharacter = '"')
     void a_revision_or_an_expiry_that_cannot_be_used_is_refused(String json, String message) {
         assertThatThrownBy(() -> read(json.replace('\'', '"')))
