@@ -190,6 +190,9 @@ public class ConcordServer {
         while (!ends.isEmpty()) {
             ends.pop().run();
         }
+        if (ShippedServer.isRunning()) {
+            ProcessExit.afterStop();
+        }
     }
 
     private <T> T service(Class<T> type) {

@@ -2,6 +2,10 @@ package io.concord.server;
 
 import io.concord.server.config.InvalidConfigurationException;
 import io.concord.server.raft.NodeStartException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -18,6 +22,8 @@ final class ProcessExit {
 
     /** Open Liberty gives open requests 30 seconds. A broken disk can hold up the stop for ever. */
     private static final long STOP_SECONDS_MAX = 40;
+
+    private static final int CACHE_BYTES = 4 << 20;
 
     private ProcessExit() {}
 
@@ -36,7 +42,34 @@ final class ProcessExit {
      * one.
      */
     private static void exit(int status) {
-        new Thread(() -> System.exit(status), "concord-exit").start();
+        new Thread(
+                        () -> {
+                            haltIfDiskIsFull(status);
+                            System.exit(status);
+                        },
+                        "concord-exit")
+                .start();
+    }
+
+    /** Call it when the node has stopped, before Open Liberty does. */
+    static void afterStop() {
+        haltIfDiskIsFull(MAY_PASS);
+    }
+
+    /**
+     * Open Liberty writes its caches into its output directory when it stops. If they are incomplete, its next start hangs. After a
+     * halt, it discards them.
+     */
+    private static void haltIfDiskIsFull(int status) {
+        try {
+            Files.write(
+                    Path.of(System.getProperty("server.output.dir", ""), ".free-space"),
+                    new byte[CACHE_BYTES],
+                    StandardOpenOption.CREATE,
+                    StandardOpenOption.DELETE_ON_CLOSE);
+        } catch (IOException isFull) {
+            Runtime.getRuntime().halt(status);
+        }
     }
 
     static int status(Throwable failure) {
