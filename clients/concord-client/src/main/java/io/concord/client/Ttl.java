@@ -38,7 +38,7 @@ public final class Ttl implements PutOption {
 
     /**
      * Gives a new counter this time to live, and keeps that of an existing one. So an increment counts in fixed windows, as a rate limit needs it.
-     * In a transaction, with a fence or with a reason, a server before format level 8 refuses it.
+     * In a transaction, with a fence or with a reason, a server of an earlier release refuses it. Use it only for increments.
      */
     public static Ttl window(Duration duration) {
         return new Ttl(new TimeToLive(

@@ -68,7 +68,9 @@ final class StagedFiles implements Closeable {
     /** Changes the text of a file if it exists, and this user may replace it. A running member can have another owner. */
     void edit(String name, UnaryOperator<String> change) throws IOException {
         var target = directory.resolve(name);
-        if (Files.isReadable(target) && Files.isWritable(Objects.requireNonNull(target.getParent()))) {
+        if (Files.isReadable(target)
+                && Files.isWritable(target)
+                && Files.isWritable(Objects.requireNonNull(target.getParent()))) {
             Files.createDirectories(stage.resolve(name).getParent());
             file(name, "rw-------", change.apply(Files.readString(target)));
         }

@@ -207,7 +207,7 @@ public class FailurePolicy implements Availability.Policy {
         log.log(
                 Level.WARNING,
                 subject + ": " + what
-                        + " failed after its call or transaction had ended; the cache may hold an old value",
+                        + " failed after its call or transaction had ended; the cache may hold a stale value",
                 Failures.cause(failure));
     }
 

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * expiries and snapshots need a cache without a key prefix. Set them before the first value is stored. No method counts as a use or checks the lease. No value here is a {@link io.concord.jcache.api.DerivedValue}.
  */
 public interface LocalEntries {
-    /** Computes the remaining time of each value in nanoseconds. It replaces the time to idle, and the time to live still applies. It runs without a lock. */
+    /** Computes the remaining time of each value in nanoseconds. It replaces the time to idle, and the time to live still applies. A direct put calls it under a monitor, so it must not block or use the cache. */
     interface Expiry {
         /** Gets the remaining time of the value that this one replaces. A put in a transaction has evicted that value already. */
         long afterWrite(Object key, Object value, long nowNanos, OptionalLong leftNanos);

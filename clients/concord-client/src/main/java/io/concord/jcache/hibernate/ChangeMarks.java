@@ -117,7 +117,7 @@ final class ChangeMarks {
         return requests.put(name, String.join(" ", marked), Expiry.after(LIFE_MILLIS))
                 .thenApply(written -> true)
                 .exceptionallyCompose(
-                        failure -> policy.tolerates("an old row can stay if this JVM dies during a commit", failure)
+                        failure -> policy.tolerates("a stale row can stay if this JVM dies during a commit", failure)
                                 ? CompletableFuture.completedFuture(false)
                                 : CompletableFuture.failedFuture(failure));
     }

@@ -3,6 +3,7 @@ package io.concord.server.http.caches;
 import io.concord.core.model.CacheKeys;
 import io.concord.core.model.Namespace;
 import io.concord.core.protocol.client.ClientInstance;
+import io.concord.core.protocol.client.InstanceReport;
 import io.concord.core.protocol.client.InstanceReport.KeyKinds;
 import io.concord.core.state.KeyspaceView;
 import io.concord.core.state.Subscriber;
@@ -13,6 +14,9 @@ import java.util.stream.Stream;
 
 /** The instances that may have local values of a cache. An idle one has no subscription, and a new one has not reported yet. */
 record LocalInstances(List<String> ids) {
+    /** An instance keeps its subscription for at least this time after its last use. */
+    private static final long IDLE_MILLIS = 60_000;
+
     static LocalInstances of(Namespace namespace, KeyspaceView view, CacheReports reports) {
         var users = reports.users(namespace).stream()
                 .filter(user -> user.cache().isLocal() && !user.cache().closed())
@@ -31,6 +35,14 @@ record LocalInstances(List<String> ids) {
                 || (users.isEmpty()
                         && CacheKeys.RANGES.stream()
                                 .allMatch(keys -> view.range(namespace, keys).count() == 0));
+    }
+
+    /** Returns false if an idle instance may have no report at this member, as in the first seconds after a restart. */
+    static boolean areAllKnown(KeyspaceView view, CacheReports reports) {
+        long listenedMillis = reports.host().millis() - reports.sinceMillis();
+        return !reports.isIncomplete()
+                && (view.timeMillis() < IDLE_MILLIS
+                        || listenedMillis > InstanceReport.REFRESH_MILLIS + InstanceReport.INTERVAL_MILLIS);
     }
 
     /** Returns the kinds of keys in all instances. They are unknown if the cache can have shared entries, or an instance has not reported. */

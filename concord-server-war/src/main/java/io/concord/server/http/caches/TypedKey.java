@@ -38,7 +38,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A key as a person types it. If the cache has only simple keys, the text tells all stored keys that it can mean. Otherwise the cluster
+ * A key as a person types it. If the cache has only simple keys, the server derives the stored keys from the text. Otherwise the cluster
  * and the instances search for it. If they may have missed it, all local values and running loads of the cache are dropped, too.
  *
  * @param isExact whether to refuse the eviction instead
@@ -70,7 +70,7 @@ record TypedKey(Namespace namespace, String text, boolean isExact) {
                             .toList(),
                     true));
         }
-        // No search finds a running load, so those end first.
+        // No search finds a running load, so the instances first mark their running loads as stale.
         return store.write(write.repeated(), deletion(CacheKeys.RUNNING_LOADS))
                 .thenCompose(reply -> reply.outcome() instanceof Refusal
                         ? CompletableFuture.completedFuture(removal(List.of(), false))
@@ -101,13 +101,15 @@ record TypedKey(Namespace namespace, String text, boolean isExact) {
                     for (var answer : answers) {
                         isCertain &= addLocal(answer.text(), keys);
                     }
-                    isCertain &= (!keys.isEmpty() || hasEndedLoads(view, reports))
+                    isCertain &= (!keys.isEmpty() || trustsEmptySearch(view, reports))
                             && (view.subscriptions().knowNotices()
                                     || keys.stream().noneMatch(CacheKeys::isStandIn));
                     if (isExact && instances > 0 && !isCertain) {
                         throw new RequestFailure(
                                 ErrorCode.CONFLICT,
-                                (answers.size() < instances ? "an instance did not answer" : "the key was not found")
+                                (answers.size() < instances || !keys.isEmpty()
+                                                ? "an instance did not answer in full"
+                                                : "the key was not found")
                                         + ", so nothing was evicted from '" + namespace
                                         + "'; check the key, or evict without 'exact', which drops all local values of the cache");
                     }
@@ -115,8 +117,10 @@ record TypedKey(Namespace namespace, String text, boolean isExact) {
                 })));
     }
 
-    private boolean hasEndedLoads(KeyspaceView view, CacheReports reports) {
-        return !isExact && LocalInstances.keyKinds(namespace, view, reports) != KeyKinds.UNKNOWN;
+    private boolean trustsEmptySearch(KeyspaceView view, CacheReports reports) {
+        return !isExact
+                && LocalInstances.areAllKnown(view, reports)
+                && LocalInstances.keyKinds(namespace, view, reports) != KeyKinds.UNKNOWN;
     }
 
     private Set<Key> inCluster(KeyspaceView view, Deadline deadline) {

@@ -58,7 +58,6 @@ final class StorageWatch {
 
     void look() {
         try {
-
             if (!Objects.equals(lock(), lockAtStart) || lacksLog()) {
                 throw new IOException("the open files are no longer in the directory");
             }

@@ -39,7 +39,8 @@ import java.util.function.BooleanSupplier;
  * instead, and only while it is blocked. A retry therefore sees that lease before it can report the lock as held, and removes it first.
  */
 final class Acquisition {
-    private static final long GRACE_MILLIS = 5_000;
+    /** An odd number, which tells a grace lease from the lease of an earlier request with the same id. */
+    private static final long GRACE_MILLIS = 5_003;
 
     private final StoreService store;
     private final Turns turns;
@@ -101,7 +102,7 @@ final class Acquisition {
                 .filter(entry -> entry.key().equals(at.key()) && entry.revision() == token)
                 .findFirst()
                 .orElseThrow(() -> new Fence(claim.name().prefix(), token).lost());
-        if (hasGraceLease(own)) {
+        if (hasGraceLease(view)) {
             return resume(reply, own);
         }
         if (queue.holders().contains(own)) {
@@ -119,14 +120,16 @@ final class Acquisition {
                         claim.name(),
                         token,
                         Duration.ofMillis(end.remainingMillis()),
-                        () -> hasLeft.getAsBoolean()
-                                || turns.find(at).filter(this::hasGraceLease).isPresent())
+                        () -> hasLeft.getAsBoolean() || hasGraceLease(turns.view()))
                 .thenCompose(woken -> hasLeft.getAsBoolean() ? abandon(token) : decide(reply, present()));
     }
 
-    private boolean hasGraceLease(Entry own) {
-        return own.lifetime().hasLease()
-                && !claim.expiry().equals(Expiry.withLease(own.lifetime().leaseId()));
+    private boolean hasGraceLease(KeyspaceView view) {
+        return view.get(at)
+                .flatMap(own -> view.lease(own.lifetime().leaseId()))
+                .filter(lease ->
+                        lease.ttlMillis() == GRACE_MILLIS && !claim.expiry().equals(Expiry.withLease(lease.id())))
+                .isPresent();
     }
 
     /** Replaces the grace lease. The comparison keeps a late attempt from changing the time of a holder. */
@@ -181,7 +184,6 @@ final class Acquisition {
 
     /** Removes the entry, unless the lock has become free in the meantime. */
     private CompletionStage<Claimed> leave(Reply reply, LockQueue queue, Entry own) {
-
         var delete = new DataOperation.Delete(at, Precondition.revisionIn(own.revision()), false);
         return store.write(context.next(), new Transaction(stillBlocked(queue, own), List.of(delete), List.of()))
                 .thenCompose(left -> left.outcome() instanceof DataOutcome.Executed executed && executed.succeeded()

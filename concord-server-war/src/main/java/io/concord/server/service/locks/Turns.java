@@ -1,7 +1,6 @@
 package io.concord.server.service.locks;
 
 import io.concord.core.model.Entry;
-import io.concord.core.model.EntryName;
 import io.concord.core.state.KeyspaceView;
 import io.concord.server.service.IndeterminateException;
 import io.concord.server.service.NamedThreads;
@@ -9,7 +8,6 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -107,9 +105,8 @@ public final class Turns implements AutoCloseable {
         return woken.whenComplete((done, failure) -> check.cancel(false));
     }
 
-    /** Returns an entry as this node knows it. */
-    Optional<Entry> find(EntryName at) {
-        return newest.get().get(at);
+    KeyspaceView view() {
+        return newest.get();
     }
 
     int waiting() {

@@ -23,7 +23,7 @@ public final class CacheKeys {
     /** No cached value has such a key. Deleting this range drops all local values and running loads, and no entry. */
     public static final KeyRange LOCAL_VALUES = KeyRange.prefix("#:local values");
 
-    /** No cached value has this key. After its deletion, local caches store no load that has begun before. Their values stay. */
+    /** No cached value has this key. After its deletion, local caches store no load that has begun before. Only the values of ambiguous keys go. */
     public static final Key RUNNING_LOADS = new Key("0:running-loads");
 
     /** No cached value has this key. Its deletion clears a local cache unless all its keys are whole numbers, short texts or UUIDs. */

@@ -275,7 +275,7 @@ public final class KeyspaceView {
     /** Returns the part of {@link #memoryBytes()} that the {@link EvictableEntries} of all namespaces use. */
     public long evictableBytes() {
         var contents = state.contents();
-        return contents.evictableBytes() + (state.history().level() >= FormatLevel.EIGHTH ? contents.loadedBytes() : 0);
+        return contents.evictableBytes() + (hasReached(FormatLevel.EIGHTH) ? contents.loadedBytes() : 0);
     }
 
     /** A namespace that does not exist counts as a new one. */

@@ -152,7 +152,6 @@ final class Copy<V> implements WatchObserver {
     }
 
     private void notifyListeners() {
-
         try {
             observer.accept(Collections.unmodifiableMap(entries));
         } catch (RuntimeException | Error e) {

@@ -123,7 +123,7 @@ public final class FoundServices implements Services {
     }
 
     /** Returns the instance; empty if its entry was written by other means and has another form. */
-    private static Optional<Instance> instance(Entry<String> entry) {
+    static Optional<Instance> instance(Entry<String> entry) {
         var name = entry.key().substring(PREFIX.length()).split("/", 2);
         try {
             var json = Json.parse(entry.value());

@@ -37,7 +37,7 @@ final class Presence {
     private final Calls calls;
     private final Entries<String> store;
     private final Request request;
-    private final Request removal;
+    private final Instance instance;
     private final String key;
     private CompletableFuture<?> last = CompletableFuture.completedFuture(null);
     private boolean ended;
@@ -55,7 +55,7 @@ final class Presence {
         var path = Routes.SERVICES + "/" + CoordinationName.encode(instance.service()) + "/"
                 + CoordinationName.encode(instance.id());
         this.key = FoundServices.prefix(instance.service()) + CoordinationName.encode(instance.id());
-        this.removal = Request.delete(subject, path);
+        this.instance = instance;
         this.request = Request.put(subject, path)
                 .with(QueryParameters.TTL, TTL)
                 .withBody(
@@ -102,10 +102,17 @@ final class Presence {
     private CompletableFuture<Void> register(Optional<Entry<String>> before) {
         own = null;
         return calls.ask(request)
-                .thenCompose(answer -> store.getAsync(key))
+                .thenCompose(answer -> findEqual())
                 .thenCompose(found -> found.map(entry ->
                                 takeOver(before, entry).thenAccept(revision -> own = new Own(entry.value(), revision)))
                         .orElseGet(() -> CompletableFuture.completedFuture(null)));
+    }
+
+    /** Returns the entry, unless a successor has written other data. */
+    private CompletableFuture<Optional<Entry<String>>> findEqual() {
+        return store.getAsync(key)
+                .thenApply(found ->
+                        found.filter(entry -> FoundServices.instance(entry).equals(Optional.of(instance))));
     }
 
     /** Returns a revision that no predecessor knows. The server takes an equal registration for a renewal, and keeps its revision. */
@@ -146,13 +153,16 @@ final class Presence {
     synchronized CompletableFuture<?> end() {
         ended = true;
 
-        return last.handle((answer, failure) -> answer).thenCompose(answer -> remove().thenRun(() -> {}));
+        return last.handle((answer, failure) -> answer)
+                .thenCompose(answer -> ownRevision())
+                .thenCompose(revision ->
+                        transaction().ifRevision(key, revision).delete(key).commitAsync());
     }
 
-    private CompletableFuture<?> remove() {
+    private CompletableFuture<Long> ownRevision() {
         var known = own;
         return known == null
-                ? calls.connection().send(removal)
-                : transaction().ifRevision(key, known.revision()).delete(key).commitAsync();
+                ? findEqual().thenApply(found -> found.map(Entry::revision).orElse(Entries.ABSENT))
+                : CompletableFuture.completedFuture(known.revision());
     }
 }

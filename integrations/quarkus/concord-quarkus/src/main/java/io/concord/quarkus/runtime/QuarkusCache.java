@@ -218,7 +218,7 @@ public final class QuarkusCache extends AbstractCache implements CaffeineCache {
         } else {
             local.warnOnce(
                     "lists only the keys of this instance",
-                    "other instances have further keys; use invalidateIf to evict those, too");
+                    "other instances have further keys; call invalidateAll to evict those, too");
             keys.addAll(local.snapshot().keySet());
         }
         return keys.stream().map(key -> Keys.toApplication(key, this)).collect(Collectors.toUnmodifiableSet());
