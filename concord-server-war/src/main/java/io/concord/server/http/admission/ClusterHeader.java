@@ -2,6 +2,7 @@ package io.concord.server.http.admission;
 
 import io.concord.core.protocol.ErrorCode;
 import io.concord.core.protocol.Headers;
+import io.concord.server.http.requests.Requests;
 import io.concord.server.service.Cluster;
 import io.concord.server.service.RequestFailure;
 import jakarta.servlet.http.HttpServletRequest;
@@ -23,7 +24,7 @@ final class ClusterHeader {
 
     /** Checks {@link Headers#CLUSTER} if the request has it, and sets it in the response. */
     void check(HttpServletRequest request, HttpServletResponse response) {
-        var expected = request.getHeader(Headers.CLUSTER);
+        var expected = Requests.first(request, Headers.CLUSTER).orElse(null);
         if (expected == null) {
             return;
         }

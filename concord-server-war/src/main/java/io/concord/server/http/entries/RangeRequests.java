@@ -12,6 +12,7 @@ import io.concord.core.protocol.QueryParameters;
 import io.concord.core.state.EntryRange;
 import io.concord.core.state.KeyspaceView;
 import io.concord.server.http.paths.RequestPath;
+import io.concord.server.http.requests.Accept;
 import io.concord.server.http.requests.Query;
 import io.concord.server.http.requests.Requests;
 import io.concord.server.http.requests.StreamThreads;
@@ -20,8 +21,8 @@ import io.concord.server.service.StoreService;
 import io.concord.server.service.UnavailableException;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
@@ -147,7 +148,6 @@ final class RangeRequests {
     }
 
     private static boolean isStreamed(HttpServletRequest request) {
-        var accept = request.getHeader(HttpHeaders.ACCEPT);
-        return accept != null && accept.toLowerCase(Locale.ROOT).contains(NDJSON);
+        return Accept.of(request).preferred(MediaType.APPLICATION_JSON, NDJSON).equals(Optional.of(NDJSON));
     }
 }

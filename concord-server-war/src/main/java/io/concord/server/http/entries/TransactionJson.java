@@ -1,5 +1,7 @@
 package io.concord.server.http.entries;
 
+import static io.concord.server.json.JsonFactory.JSON;
+
 import io.concord.core.model.Comparison;
 import io.concord.core.model.EntryName;
 import io.concord.core.model.Escaped;
@@ -15,8 +17,10 @@ import io.concord.core.operation.Transaction;
 import io.concord.server.http.json.JsonMembers;
 import io.concord.server.service.RequestFailure;
 import jakarta.json.JsonObject;
+import jakarta.json.JsonValue;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -72,6 +76,10 @@ final class TransactionJson {
             "author",
             "lastModified",
             ValueJson.ORIGINAL);
+
+    /** Generated clients send these for members that were not set. They are ignored where the member does not apply. */
+    private static final Map<String, JsonValue> UNSET =
+            Map.of("tags", JsonValue.EMPTY_JSON_ARRAY, ValueJson.VALUE, JsonValue.NULL, "operand", JsonValue.NULL);
 
     private TransactionJson() {}
 
@@ -172,7 +180,15 @@ final class TransactionJson {
     }
 
     private static JsonObject known(JsonObject object, String where, Set<String> members) {
-        JsonMembers.requireKnown(object, where, members);
+        if (!members.containsAll(object.keySet())) {
+            var given = JSON.createObjectBuilder(object);
+            UNSET.forEach((name, unset) -> {
+                if (unset.equals(object.get(name))) {
+                    given.remove(name);
+                }
+            });
+            JsonMembers.requireKnown(given.build(), where, members);
+        }
         return object;
     }
 

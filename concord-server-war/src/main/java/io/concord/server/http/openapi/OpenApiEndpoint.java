@@ -7,6 +7,7 @@ import io.concord.server.http.admission.PathGate;
 import io.concord.server.http.admission.ReadOnlyPath;
 import io.concord.server.http.paths.RequestPath;
 import io.concord.server.http.problems.Problem;
+import io.concord.server.http.requests.Accept;
 import io.concord.server.service.RequestFailure;
 import jakarta.inject.Inject;
 import jakarta.servlet.ServletException;
@@ -20,6 +21,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.LoaderOptions;
@@ -92,7 +94,8 @@ public class OpenApiEndpoint extends HttpServlet {
     }
 
     private void sendDocument(HttpServletRequest request, HttpServletResponse response) throws IOException {
-        var wantsJson = String.valueOf(request.getHeader("Accept")).contains("application/json")
+        var preferred = Accept.of(request).preferred("text/plain", "application/yaml", "application/json");
+        var wantsJson = preferred.equals(Optional.of("application/json"))
                 || FORMAT_JSON.matcher(String.valueOf(request.getQueryString())).find();
         var text = wantsJson ? json() : yaml();
         var type = wantsJson ? "application/json" : "text/plain";

@@ -22,7 +22,7 @@ public final class Conditions {
     public static void refuseOthers(HttpServletRequest request, String... taken) {
         var known = List.of(taken);
         for (var condition : ALL) {
-            var value = request.getHeader(condition);
+            var value = Requests.first(request, condition).orElse(null);
             if (value != null && !known.contains(condition) && !isMet(request, condition, value)) {
                 throw RequestFailure.invalid("this request takes no " + condition + ": " + advice(known));
             }

@@ -158,14 +158,14 @@ public final class Requests {
 
     /** Refuses a fence where it cannot be checked. If it were ignored, a caller that lost its lock would go on. */
     public static void refuseFence(HttpServletRequest request, String advice) {
-        if (request.getHeader(Headers.FENCE) != null) {
+        if (first(request, Headers.FENCE).isPresent()) {
             throw RequestFailure.invalid("this request takes no " + Headers.FENCE + ": " + advice);
         }
     }
 
     /** Returns a header that must not be given more than once. */
     public static Optional<String> single(HttpServletRequest request, String name) {
-        var values = Collections.list(request.getHeaders(name));
+        var values = values(request, name);
         if (values.size() > 1) {
             throw RequestFailure.invalid("the header " + name + " is given more than once");
         }
@@ -174,7 +174,21 @@ public final class Requests {
 
     /** Returns a header that is a list (RFC 9110 §5.3): several headers of the same name are joined by commas. */
     public static Optional<String> list(HttpServletRequest request, String name) {
-        var values = Collections.list(request.getHeaders(name));
+        var values = values(request, name);
         return values.isEmpty() ? Optional.empty() : Optional.of(String.join(", ", values));
+    }
+
+    /** Returns the first header of this name. */
+    public static Optional<String> first(HttpServletRequest request, String name) {
+        return request.getHeader(name) == null
+                ? Optional.empty()
+                : values(request, name).stream().findFirst();
+    }
+
+    /** Empty headers count as absent, because Jersey's Rest Client sends one for each parameter that is null. */
+    private static List<String> values(HttpServletRequest request, String name) {
+        var values = Collections.list(request.getHeaders(name));
+        values.removeIf(String::isBlank);
+        return values;
     }
 }

@@ -7,6 +7,7 @@ import io.concord.server.http.admission.Wire;
 import io.concord.server.http.batch.ServletCalls;
 import io.concord.server.http.paths.RequestPath;
 import io.concord.server.http.problems.FailureMapper;
+import io.concord.server.http.requests.Accept;
 import io.concord.server.http.requests.Query;
 import io.concord.server.http.requests.Requests;
 import io.concord.server.service.RequestFailure;
@@ -82,8 +83,9 @@ public class WatchEndpoint extends HttpFilter {
             throw new RequestFailure(ErrorCode.METHOD_NOT_ALLOWED, "a watch must be a GET request");
         }
         var query = Query.of(request, WatchParameters.KNOWN);
-        var wanted = new WatchParameters(path, query, request.getHeader(Headers.LAST_EVENT_ID)).request();
-        var form = WatchForm.of(Requests.list(request, HttpHeaders.ACCEPT).orElse(null));
+        var lastEventId = Requests.first(request, Headers.LAST_EVENT_ID).orElse(null);
+        var wanted = new WatchParameters(path, query, lastEventId).request();
+        var form = WatchForm.of(Accept.of(request));
         var deadline = new Requests(store, config).deadline(query);
         var async = request.startAsync();
         async.setTimeout(0);

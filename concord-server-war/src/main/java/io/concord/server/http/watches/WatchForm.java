@@ -2,10 +2,10 @@ package io.concord.server.http.watches;
 
 import io.concord.core.protocol.ErrorCode;
 import io.concord.core.protocol.watch.WatchFrameWriter;
+import io.concord.server.http.requests.Accept;
 import io.concord.server.service.RequestFailure;
 import io.concord.server.service.watch.WatchSink;
 import java.io.OutputStream;
-import org.jspecify.annotations.Nullable;
 
 /** Formats in which a watch is sent: server-sent events for people and browsers, frames for the Java client. */
 enum WatchForm {
@@ -31,23 +31,15 @@ enum WatchForm {
     /**
      * Returns the format that a request prefers; events if it prefers neither.
      *
-     * @param accept the header; null if there is none
      * @throws RequestFailure {@link ErrorCode#NOT_ACCEPTABLE} if it accepts neither
      */
-    static WatchForm of(@Nullable String accept) {
-        if (accept == null) {
-            return EVENTS;
-        }
-        var ranges = MediaRange.listOf(accept);
-        int events = MediaRange.weight(ranges, EVENTS.contentType);
-        int frames = MediaRange.weight(ranges, FRAMES.contentType);
-        if (events == 0 && frames == 0) {
-            throw new RequestFailure(
-                    ErrorCode.NOT_ACCEPTABLE,
-                    "a watch is sent as " + EVENTS.contentType + " or " + FRAMES.contentType
-                            + "; accept one of them in the Accept header");
-        }
-        return frames > events ? FRAMES : EVENTS;
+    static WatchForm of(Accept accept) {
+        var type = accept.preferred(EVENTS.contentType, FRAMES.contentType)
+                .orElseThrow(() -> new RequestFailure(
+                        ErrorCode.NOT_ACCEPTABLE,
+                        "a watch is sent as " + EVENTS.contentType + " or " + FRAMES.contentType
+                                + "; accept one of them in the Accept header"));
+        return type.equals(FRAMES.contentType) ? FRAMES : EVENTS;
     }
 
     String contentType() {

@@ -111,18 +111,31 @@ class TransactionJsonTest {
                 .isEqualTo(Expiry.keptOr(Expiry.after(2_000)));
     }
 
+    @Test
+    void unset_members_are_ignored_where_they_do_not_apply() {
+        var json = "{'then':[{'op':'delete','key':'a','tags':[],'value':null},{'op':'put','key':'b','value':[]}]}";
+
+        var steps = read(json.replace('\'', '"')).then();
+
+        assertThat(steps.get(0)).isInstanceOf(DataOperation.Delete.class);
+        assertThat(((DataOperation.Put) steps.get(1)).value().toByteArray())
+                .asString(StandardCharsets.UTF_8)
+                .isEqualTo("[]");
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
                     {'else':[{'op':'put','key':'a','value':1,'revision':7}]}                   | 'else' runs only if a comparison fails
                     {'then':[{'op':'put','key':'a','value':1,'expires':'2026-12-01T11:00Z'}]}  | give a ttl
                     {'then':[{'op':'delete','key':'a','revision':7}]}                          | revision
                     {'then':[{'op':'put','key':'a','value':1,'revision':'7'}]}                 | whole number
-                    {'then':[{'op':'increment','key':'a','window':'2s','ttl':'2s'}]} | only one of them
-                    {'then':[{'op':'increment','key':'a','window':'2s','lease':7}]} | only one of them
-                    {'then':[{'op':'increment','key':'a','window':'never'}]} | from 1ms
-                    {'then':[{'op':'touch','key':'a','window':'2s'}]} | is not known
+                    {'then':[{'op':'delete','key':'a','tags':['shop']}]}                       | is not known
+                    {'then':[{'op':'increment','key':'a','window':'2s','ttl':'2s'}]}           | only one of them
+                    {'then':[{'op':'increment','key':'a','window':'2s','lease':7}]}            | only one of them
+                    {'then':[{'op':'increment','key':'a','window':'never'}]}                   | from 1ms
+                    {'then':[{'op':'touch','key':'a','window':'2s'}]}                          | is not known
                     """, quoteCharacter = '"')
-    void a_revision_or_an_expiry_that_cannot_be_used_is_refused(String json, String message) {
+    void a_member_that_cannot_be_used_is_refused(String json, String message) {
         assertThatThrownBy(() -> read(json.replace('\'', '"')))
                 .isInstanceOf(RequestFailure.class)
                 .hasMessageContaining(message);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.concord.core.protocol.ErrorCode;
+import io.concord.server.http.requests.Accept;
 import io.concord.server.service.RequestFailure;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,7 +15,7 @@ class WatchFormTest {
 
     @Test
     void a_request_without_an_accept_header_gets_events() {
-        assertThat(WatchForm.of(null)).isEqualTo(WatchForm.EVENTS);
+        assertThat(WatchForm.of(Accept.parse(""))).isEqualTo(WatchForm.EVENTS);
     }
 
     @ParameterizedTest
@@ -24,14 +25,13 @@ class WatchFormTest {
                 "text/*",
                 "Text/Event-Stream",
                 "text/event-stream, " + FRAMES,
-                FRAMES + ", text/event-stream",
                 FRAMES + ";q=0.5, text/event-stream;q=0.501",
                 FRAMES + ";q=0, */*;q=0.1",
                 "application/json, */*;q=0.1",
                 "text/event-stream;charset=utf-8"
             })
     void events_are_sent_unless_frames_are_preferred(String accept) {
-        assertThat(WatchForm.of(accept)).isEqualTo(WatchForm.EVENTS);
+        assertThat(WatchForm.of(Accept.parse(accept))).isEqualTo(WatchForm.EVENTS);
     }
 
     @ParameterizedTest
@@ -39,6 +39,7 @@ class WatchFormTest {
             strings = {
                 FRAMES,
                 "Application/Vnd.Concord.Watch",
+                FRAMES + ", text/event-stream",
                 FRAMES + ", */*;q=0.1",
                 "text/event-stream; q=0.9 , " + FRAMES,
                 "*/*, text/event-stream;q=0",
@@ -46,14 +47,13 @@ class WatchFormTest {
                 "application/*"
             })
     void frames_are_sent_if_they_are_preferred(String accept) {
-        assertThat(WatchForm.of(accept)).isEqualTo(WatchForm.FRAMES);
+        assertThat(WatchForm.of(Accept.parse(accept))).isEqualTo(WatchForm.FRAMES);
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {"", "text/html", FRAMES + ";q=0", "*/*;q=0.000", "text/event-stream;q=0, " + FRAMES + ";q=0.0"})
+    @ValueSource(strings = {"text/html", FRAMES + ";q=0", "*/*;q=0.000", "text/event-stream;q=0, " + FRAMES + ";q=0.0"})
     void a_request_that_accepts_neither_is_refused(String accept) {
-        var failure = catchThrowableOfType(RequestFailure.class, () -> WatchForm.of(accept));
+        var failure = catchThrowableOfType(RequestFailure.class, () -> WatchForm.of(Accept.parse(accept)));
 
         assertThat(failure.code()).isEqualTo(ErrorCode.NOT_ACCEPTABLE);
         assertThat(failure).hasMessageContaining(FRAMES);
