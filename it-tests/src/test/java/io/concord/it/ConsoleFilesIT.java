@@ -22,9 +22,10 @@ class ConsoleFilesIT {
         browser = new Client(host.endpoint("n1"), null);
     }
 
-    @Test
-    void the_path_without_a_slash_redirects_to_a_relative_address() throws IOException {
-        var answer = get("/console");
+    @ParameterizedTest
+    @ValueSource(strings = {"/", "/console"})
+    void the_root_and_the_path_without_a_slash_redirect_to_a_relative_address(String path) throws IOException {
+        var answer = get(path);
 
         assertThat(answer.statusCode()).isEqualTo(302);
         assertThat(Client.header(answer, "Location")).isEqualTo("console/");

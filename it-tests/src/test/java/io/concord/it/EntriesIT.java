@@ -310,7 +310,7 @@ class EntriesIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"/", "/v1/nothing", "/%5C", "/%5C/", "/%5C%5C?key=a"})
+    @ValueSource(strings = {"/v1", "/v1/nothing", "/%5C", "/%5C/", "/%5C%5C?key=a"})
     void an_unknown_path_is_not_found(String path) throws IOException {
         for (var method : new String[] {"GET", "PUT", "DELETE", "TRACE"}) {
             var response = n1.send(method, path, method.equals("PUT") ? new byte[] {1} : null);

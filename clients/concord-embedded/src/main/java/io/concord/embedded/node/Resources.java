@@ -16,6 +16,7 @@ import io.concord.server.http.cluster.BackupResource;
 import io.concord.server.http.cluster.ClusterResource;
 import io.concord.server.http.cluster.RestoreResource;
 import io.concord.server.http.cluster.TokenRestoreResource;
+import io.concord.server.http.console.RootRedirect;
 import io.concord.server.http.entries.EntryWriter;
 import io.concord.server.http.entries.KvResource;
 import io.concord.server.http.entries.LeaseResource;
@@ -104,8 +105,8 @@ final class Resources {
             NamespaceConfigServerResource.class,
             TargetResource.class);
 
-    static final List<Class<?>> PROVIDERS =
-            List.of(AdmissionFilter.class, EntryWriter.class, FailureMapper.class, ProblemWriter.class);
+    static final List<Class<?>> PROVIDERS = List.of(
+            AdmissionFilter.class, EntryWriter.class, FailureMapper.class, ProblemWriter.class, RootRedirect.class);
 
     private Resources() {}
 

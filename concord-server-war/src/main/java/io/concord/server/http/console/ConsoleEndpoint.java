@@ -24,6 +24,10 @@ import java.util.stream.Stream;
 @WebServlet(urlPatterns = ConsoleEndpoint.PATH + "/*", asyncSupported = true)
 public class ConsoleEndpoint extends HttpServlet {
     static final String PATH = "/console";
+    static final List<String> METHODS = List.of("GET", "HEAD");
+
+    /** Relative, because a proxy may add a prefix to the path. */
+    static final String LOCATION = "console/";
 
     private static final long serialVersionUID = 1L;
 
@@ -72,17 +76,17 @@ public class ConsoleEndpoint extends HttpServlet {
             throw new RequestFailure(
                     ErrorCode.NOT_FOUND, "the console is switched off (" + ConfigKey.CONSOLE_ENABLED.key() + ")");
         }
-        if (!List.of("GET", "HEAD").contains(request.getMethod())) {
+        if (!METHODS.contains(request.getMethod())) {
             response.setHeader("Allow", "GET, HEAD");
             throw new RequestFailure(
                     ErrorCode.METHOD_NOT_ALLOWED, "the console's files are read-only; use GET or HEAD");
         }
     }
 
-    /** The location is relative, because a proxy may add a prefix to the path. {@code sendRedirect} may make it absolute. */
+    /** {@code sendRedirect} may make the location absolute. */
     private static void redirect(HttpServletResponse response) {
         response.setStatus(HttpServletResponse.SC_FOUND);
-        response.setHeader("Location", "console/");
+        response.setHeader("Location", LOCATION);
         response.setContentLength(0);
     }
 
