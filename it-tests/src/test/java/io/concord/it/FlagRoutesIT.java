@@ -7,15 +7,20 @@ import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import java.io.IOException;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests the routes below {@code /v1/flags}. The JSON has single quotes. */
+/** Tests the routes below {@code /v1/flags} and {@code /ofrep}. The JSON has single quotes. */
 @OnBothHosts
 class FlagRoutesIT {
     private static final String SWITCH = "{'variants': {'on': true, 'off': false}, 'defaultVariant': 'off'";
@@ -180,6 +185,10 @@ class FlagRoutesIT {
             assertThat(bob.send("GET", "/v1/flags/definition?flag=other&prefix=" + prefix, null)
                             .statusCode())
                     .isEqualTo(403);
+            for (var path : List.of("", "/other", "/shop/a", "/shop/b")) {
+                var answer = bob.sendJson("POST", "/ofrep/v1/evaluate/flags" + path + "?prefix=" + prefix, "{}");
+                assertThat(answer.statusCode()).as(path).isEqualTo(path.equals("/shop/a") ? 200 : 403);
+            }
             for (var route : List.of("evaluate", "preview")) {
                 var target = "/v1/flags/" + route + "?prefix=" + prefix + "&flag=";
                 assertThat(bob.sendJson("POST", target + "shop/a", "{}").statusCode())
@@ -202,5 +211,101 @@ class FlagRoutesIT {
 
         assertThat(answer.statusCode()).isEqualTo(413);
         assertThat(Client.text(answer)).contains("more than 100 levels");
+    }
+
+    private HttpResponse<byte[]> resolve(String path, String body) throws IOException {
+        return reader.sendJson("POST", "/ofrep/v1/evaluate/flags" + path + "?prefix=" + prefix, quoted(body));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"false", "'grün'", "9007199254740993", "1.0", "{'sizes':[1,null]}"})
+    void ofrep_returns_a_value_with_its_type(String value) throws IOException {
+        put("shop/a", "{'variants': {'x': " + value + "}, 'defaultVariant': 'x', 'metadata': {'team': 'shop'}}");
+
+        assertThat(Client.text(resolve("/shop/a", "{}")))
+                .isEqualTo(quoted("{'key':'shop/a','reason':'STATIC','variant':'x','value':" + value
+                        + ",'metadata':{'team':'shop'}}"));
+    }
+
+    @Test
+    void ofrep_returns_no_value_for_a_disabled_flag() throws IOException {
+        put("a", SWITCH + ", 'state': 'DISABLED'}");
+
+        assertThat(Client.text(resolve("/a", "{}")))
+                .isEqualTo(quoted("{'key':'a','reason':'DISABLED','variant':'','metadata':{}}"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            missing     | {}                               | 404 | FLAG_NOT_FOUND
+            $evaluators | {}                               | 404 | FLAG_NOT_FOUND
+            broken      | {}                               | 400 | PARSE_ERROR
+            a           | {'context': {'wish': 'maybe'}}   | 400 | GENERAL
+            a           | {'context': {'targetingKey': 7}} | 400 | INVALID_CONTEXT
+            a           | {'context': []}                  | 400 | INVALID_CONTEXT
+            a           | {                                | 400 | INVALID_CONTEXT
+            """)
+    void ofrep_has_the_errors_of_its_protocol(String flag, String body, int status, String code) throws IOException {
+        put("$evaluators", "{}");
+        put("broken", "{");
+        put("a", SWITCH + ", 'targeting': {'var': 'wish'}}");
+
+        var answer = resolve("/" + flag, body);
+
+        assertThat(answer.statusCode()).isEqualTo(status);
+        assertThat(Client.header(answer, "Content-Type")).startsWith("application/json");
+        assertThat(Client.json(answer).getString("key")).isEqualTo(flag);
+        assertThat(Client.json(answer).getString("errorCode")).isEqualTo(code);
+    }
+
+    @Test
+    void ofrep_evaluates_all_flags_also_after_one_that_fails() throws IOException {
+        put("$evaluators", "{}");
+        put("deep", "[".repeat(200));
+        put("switch", SWITCH + "}");
+
+        var results = Client.json(resolve("", "{}")).getJsonArray("flags").getValuesAs(JsonObject.class);
+
+        assertThat(results)
+                .extracting(result -> result.getString("variant", result.getString("errorCode", "")))
+                .containsExactly("GENERAL", "off");
+    }
+
+    @Test
+    void the_etag_of_all_flags_changes_with_their_results() throws IOException {
+        put("a", SWITCH + ", 'targeting': {'var': 'wish'}}");
+        var tag = Client.header(resolve("", "{}"), "ETag");
+
+        assertThat(statusWithTag(tag, "{}")).isEqualTo(304);
+        assertThat(statusWithTag(tag, "{'context': {'wish': 'on'}}")).isEqualTo(200);
+        put("b", SWITCH + "}");
+        assertThat(statusWithTag(tag, "{}")).isEqualTo(200);
+    }
+
+    private int statusWithTag(String tag, String body) throws IOException {
+        String[] headers = {"Content-Type", "application/json", "If-None-Match", tag};
+        var bytes = quoted(body).getBytes(StandardCharsets.UTF_8);
+        return reader.send("POST", "/ofrep/v1/evaluate/flags?prefix=" + prefix, bytes, headers)
+                .statusCode();
+    }
+
+    @Test
+    void concurrent_callers_all_get_their_evaluation() throws Exception {
+        // The list makes an evaluation slower than its request, so that requests wait.
+        put(
+                "a",
+                SWITCH + ", 'targeting': {'if': [{'in': [{'var': 'id'}, [" + "1,".repeat(5_000)
+                        + "1]]}, 'on', 'off']}}");
+        Callable<List<Integer>> caller = () -> List.of(
+                resolve("/a", "{}").statusCode(), post("evaluate", "a", "{}").statusCode());
+        var threads = Executors.newFixedThreadPool(96);
+
+        try {
+            for (var statuses : threads.invokeAll(Collections.nCopies(96, caller))) {
+                assertThat(statuses.get()).containsOnly(200);
+            }
+        } finally {
+            threads.shutdownNow();
+        }
     }
 }

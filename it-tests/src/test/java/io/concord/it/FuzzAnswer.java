@@ -71,7 +71,8 @@ record FuzzAnswer(String head, String body) {
             return;
         }
         assertThat(body).doesNotContainPattern(INTERNALS);
-        if (header("Content-Type").equals("application/problem+json")) {
+        // OFREP wants its problems as plain JSON.
+        if (header("Content-Type").equals("application/problem+json") || body.contains("\"errorCode\":")) {
             checkProblem();
         } else {
             assertThat(body)

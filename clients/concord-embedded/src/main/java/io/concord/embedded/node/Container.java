@@ -7,6 +7,7 @@ import io.concord.server.http.batch.BatchEndpoint;
 import io.concord.server.http.batch.ConnectionEndpoint;
 import io.concord.server.http.caches.SearchThread;
 import io.concord.server.http.console.ConsoleEndpoint;
+import io.concord.server.http.flags.EvaluationThread;
 import io.concord.server.http.flags.FlagThread;
 import io.concord.server.http.requests.CountedRequests;
 import io.concord.server.http.requests.StreamThreads;
@@ -54,13 +55,14 @@ final class Container implements AutoCloseable {
     private final StreamThreads streams = new StreamThreads();
     private final SearchThread searches = new SearchThread();
     private final FlagThread flags = new FlagThread();
+    private final EvaluationThread evaluations = new EvaluationThread();
     private final ConfigThread configuration = new ConfigThread();
     private final LoopbackConnector connector;
     private final ResteasyDeployment resources;
 
     Container(Node node) {
         var meter = new CountedRequests(node.service(Traffic.class).orElseThrow());
-        var injector = new Injector(node, List.of(streams, flags, searches, configuration, meter));
+        var injector = new Injector(node, List.of(streams, flags, evaluations, searches, configuration, meter));
         connector = new LoopbackConnector(injector.get(NodeConfig.class).https());
         resources = Resources.deploy(injector);
         var context = new BareContext();
@@ -100,6 +102,7 @@ final class Container implements AutoCloseable {
             streams.stop();
             searches.stop();
             flags.stop();
+            evaluations.stop();
             configuration.stop();
         }
     }

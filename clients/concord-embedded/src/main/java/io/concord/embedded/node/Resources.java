@@ -27,6 +27,7 @@ import io.concord.server.http.entries.TagResource;
 import io.concord.server.http.entries.TransactionResource;
 import io.concord.server.http.entries.ValueResource;
 import io.concord.server.http.flags.FlagResource;
+import io.concord.server.http.flags.OfrepResource;
 import io.concord.server.http.history.CopyResource;
 import io.concord.server.http.history.DiffResource;
 import io.concord.server.http.history.HistoryResource;
@@ -90,6 +91,7 @@ final class Resources {
             TransactionResource.class,
             ValueResource.class,
             FlagResource.class,
+            OfrepResource.class,
             CopyResource.class,
             DiffResource.class,
             HistoryResource.class,

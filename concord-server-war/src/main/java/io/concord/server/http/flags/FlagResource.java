@@ -1,12 +1,12 @@
 package io.concord.server.http.flags;
 
+import static io.concord.server.http.flags.StoredFlags.isFlag;
+import static io.concord.server.http.flags.StoredFlags.prefix;
 import static io.concord.server.json.JsonFactory.JSON;
 
 import io.concord.core.access.Permission;
 import io.concord.core.access.Verb;
-import io.concord.core.flags.Attributes;
 import io.concord.core.flags.Budget;
-import io.concord.core.flags.FlagSet;
 import io.concord.core.flags.SharedRules;
 import io.concord.core.format.Utf8;
 import io.concord.core.model.Entry;
@@ -27,7 +27,6 @@ import io.concord.server.service.RequestFailure;
 import io.concord.server.service.StoreService;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
-import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
@@ -43,16 +42,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.StreamSupport;
 
 /** The feature flags below a prefix of the default namespace. */
 @Path(Routes.FLAGS)
 @Dependent
 public class FlagResource extends StoreResource {
-    private static final String PREFIX_DEFAULT = "flags/";
+
     private static final int LIMIT_DEFAULT = 100;
     private static final int LIMIT_MAX = 1000;
-    private static final int CONTEXT_BYTES_MAX = 64 * 1024;
 
     /** Room for a text of 1 MiB with its escapes. */
     private static final int PREVIEW_BYTES_MAX = 2 * 1024 * 1024;
@@ -69,11 +68,13 @@ public class FlagResource extends StoreResource {
             QueryParameters.TIMEOUT);
 
     private final FlagThread thread;
+    private final EvaluationThread evaluations;
 
     @Inject
-    public FlagResource(StoreService store, NodeConfig config, FlagThread thread) {
+    public FlagResource(StoreService store, NodeConfig config, FlagThread thread, EvaluationThread evaluations) {
         super(store, config);
         this.thread = thread;
+        this.evaluations = evaluations;
     }
 
     @GET
@@ -143,26 +144,14 @@ public class FlagResource extends StoreResource {
     @Consumes(MediaType.WILDCARD)
     public CompletionStage<Response> evaluateFlag(InputStream body) {
         var query = permittedQuery();
-        var context = JsonBody.read(request, body, CONTEXT_BYTES_MAX);
-        return answer(query, reading(query), flags -> {
-            var attributes = attributes(flags, context);
+        var context =
+                JsonBody.read(request, body, StoredFlags.CONTEXT_BYTES_MAX).toString();
+        var deadline = requests.deadline(query);
+        return answer(query, reading(query), work -> evaluations.runBefore(deadline, work), flags -> {
+            var attributes = flags.attributes(context);
             var flag = flags.compile(name(query), flags.read(flags.entry(name(query))));
             return FlagJson.evaluation(flag, flag.evaluate(attributes, System::currentTimeMillis));
         });
-    }
-
-    private static Attributes attributes(StoredFlags flags, JsonObject context) {
-        var document = flags.read(context.toString());
-        if (document.isBroken()) {
-            throw RequestFailure.invalid(
-                    "the context is invalid: " + document.mistakes().get(0).cause());
-        }
-        var user = document.root().get(Attributes.TARGETING_KEY);
-        if (user.value() != null && !(user.value() instanceof String)) {
-            throw RequestFailure.invalid("'" + Attributes.TARGETING_KEY + "' is " + user.type()
-                    + "; it must be a text, so put it in quotes");
-        }
-        return Attributes.of(document.root());
     }
 
     /** Returns the text that a change would give, with its mistakes. */
@@ -196,18 +185,23 @@ public class FlagResource extends StoreResource {
 
     private CompletionStage<Response> answer(
             Query query, Permission permission, Function<StoredFlags, JsonObjectBuilder> body) {
+        return answer(query, permission, thread::run, body);
+    }
+
+    private CompletionStage<Response> answer(
+            Query query,
+            Permission permission,
+            Function<Supplier<Response>, CompletionStage<Response>> queue,
+            Function<StoredFlags, JsonObjectBuilder> body) {
         var caller = caller();
         var prefix = prefix(query);
         return requests.view(request, query, permission)
-                .thenCompose(view -> thread.run(() -> {
+                .thenCompose(view -> queue.apply(() -> {
                     try {
                         var json = body.apply(new StoredFlags(view, prefix, store.access(), caller));
                         return EntryResponses.json(json, view.revision()).build();
                     } catch (Budget.ExceededException e) {
-                        throw new RequestFailure(
-                                ErrorCode.TOO_LARGE,
-                                "the flag or the context is too complex for the server: " + e.getMessage()
-                                        + ". Simplify it, or use 'concord flag eval' or 'concord flag check'");
+                        throw new RequestFailure(ErrorCode.TOO_LARGE, StoredFlags.tooComplex(e));
                     }
                 }));
     }
@@ -220,23 +214,10 @@ public class FlagResource extends StoreResource {
         return Permission.of(Verb.READ, new EntryName(Namespace.DEFAULT, new Key(prefix(query) + name(query))));
     }
 
-    private static String prefix(Query query) {
-        var prefix = query.single(QueryParameters.PREFIX).orElse(PREFIX_DEFAULT);
-        if (prefix.isEmpty()) {
-            throw RequestFailure.invalid(
-                    "query parameter '" + QueryParameters.PREFIX + "' is empty; give one such as " + PREFIX_DEFAULT);
-        }
-        return prefix;
-    }
-
     private static String name(Query query) {
         return query.single(QueryParameters.FLAG)
-                .filter(FlagResource::isFlag)
+                .filter(StoredFlags::isFlag)
                 .orElseThrow(() -> RequestFailure.invalid("this request needs ?" + QueryParameters.FLAG
                         + "= with the name of a flag, which is neither empty nor '" + SharedRules.KEY + "'"));
-    }
-
-    private static boolean isFlag(String name) {
-        return !name.isEmpty() && !FlagSet.isSharedRules(name);
     }
 }

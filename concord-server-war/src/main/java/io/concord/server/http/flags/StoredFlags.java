@@ -2,9 +2,11 @@ package io.concord.server.http.flags;
 
 import io.concord.core.access.Permission;
 import io.concord.core.access.Verb;
+import io.concord.core.flags.Attributes;
 import io.concord.core.flags.Budget;
 import io.concord.core.flags.Document;
 import io.concord.core.flags.Flag;
+import io.concord.core.flags.FlagSet;
 import io.concord.core.flags.SharedRules;
 import io.concord.core.model.Entry;
 import io.concord.core.model.EntryName;
@@ -12,7 +14,9 @@ import io.concord.core.model.Escaped;
 import io.concord.core.model.Key;
 import io.concord.core.model.Namespace;
 import io.concord.core.protocol.ErrorCode;
+import io.concord.core.protocol.QueryParameters;
 import io.concord.core.state.KeyspaceView;
+import io.concord.server.http.requests.Query;
 import io.concord.server.service.AccessControl;
 import io.concord.server.service.Caller;
 import io.concord.server.service.RequestFailure;
@@ -22,6 +26,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The flags below a prefix, as one request sees them. All of its work draws on one {@link Budget}. */
 final class StoredFlags {
+
+    static final int CONTEXT_BYTES_MAX = 64 * 1024;
+
+    private static final String PREFIX_DEFAULT = "flags/";
     private final KeyspaceView view;
     private final String prefix;
     private final AccessControl access;
@@ -34,6 +42,19 @@ final class StoredFlags {
         this.prefix = prefix;
         this.access = access;
         this.caller = caller;
+    }
+
+    static String prefix(Query query) {
+        var prefix = query.single(QueryParameters.PREFIX).orElse(PREFIX_DEFAULT);
+        if (prefix.isEmpty()) {
+            throw RequestFailure.invalid(
+                    "query parameter '" + QueryParameters.PREFIX + "' is empty; give one such as " + PREFIX_DEFAULT);
+        }
+        return prefix;
+    }
+
+    static boolean isFlag(String name) {
+        return !name.isEmpty() && !FlagSet.isSharedRules(name);
     }
 
     KeyspaceView view() {
@@ -49,10 +70,12 @@ final class StoredFlags {
     }
 
     Entry entry(String name) {
-        return find(name)
-                .orElseThrow(() -> new RequestFailure(
-                        ErrorCode.NOT_FOUND,
-                        "there is no flag '" + Escaped.text(name) + "' below '" + Escaped.text(prefix) + "'"));
+        return find(name).orElseThrow(() -> new RequestFailure(ErrorCode.NOT_FOUND, missing(name)));
+    }
+
+    /** Returns the message for a flag that does not exist. */
+    String missing(String name) {
+        return "there is no flag '" + Escaped.text(name) + "' below '" + Escaped.text(prefix) + "'";
     }
 
     Document read(Entry entry) {
@@ -61,6 +84,21 @@ final class StoredFlags {
 
     Document read(String text) {
         return Document.ofJson(text, budget);
+    }
+
+    /** Reads an evaluation context. Fails as {@code invalid-request} if it is invalid. */
+    Attributes attributes(String context) {
+        var document = read(context);
+        if (document.isBroken()) {
+            throw RequestFailure.invalid(
+                    "the context is invalid: " + document.mistakes().get(0).cause());
+        }
+        var user = document.root().get(Attributes.TARGETING_KEY);
+        if (user.value() != null && !(user.value() instanceof String)) {
+            throw RequestFailure.invalid("'" + Attributes.TARGETING_KEY + "' is " + user.type()
+                    + "; it must be a text, so put it in quotes");
+        }
+        return Attributes.of(document.root());
     }
 
     /** Returns false if the flag refers to shared rules, and the caller may not read them. */
@@ -93,5 +131,11 @@ final class StoredFlags {
 
     private EntryName at(String name) {
         return new EntryName(Namespace.DEFAULT, new Key(prefix + name));
+    }
+
+    /** Returns the message for a request that has exceeded its budget. */
+    static String tooComplex(Budget.ExceededException cause) {
+        return "the flag or the context is too complex for the server: " + cause.getMessage()
+                + ". Simplify it, or use 'concord flag eval' or 'concord flag check'";
     }
 }

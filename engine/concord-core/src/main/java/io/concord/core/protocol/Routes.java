@@ -45,6 +45,9 @@ public final class Routes {
     /** The feature flags. These routes take the name of a flag in the query, because it may contain slashes. */
     public static final String FLAGS = "/v1/flags";
 
+    /** Evaluates all flags by OpenFeature's remote evaluation protocol; one flag is at {@code /{flag}} below it. */
+    public static final String OFREP_FLAGS = "/ofrep/v1/evaluate/flags";
+
     /** The request of Spring Cloud Config Server. A label can follow, and the route is also below each namespace. */
     public static final String CONFIG_SERVER = "/v1/config-server/{application}/{profiles}";
 
