@@ -4,7 +4,7 @@
 # servers by OpenApiIT, which sends every operation with the examples that stand here. A further area is a tag, its paths
 # in the order of the tags, and what is new among the components; answers that only fail are taken from
 # components/responses. x-concord-role is the weakest role that suffices; x-concord-one-of names parameters of which one is
-# needed.
+# needed. x-concord-default is the default of a parameter that some requests refuse: Jersey's client would send a `default`.
 openapi: 3.1.0
 
 info:
@@ -30,8 +30,11 @@ info:
     `If-Match`, `If-None-Match` and `If-Unmodified-Since` where an operation does not support them. A method that a path does
     not support gets 405 `method-not-allowed`, and the header `Allow` lists the supported ones.
 
+    **Empty headers** of the operations count as absent. **Durations** look like `500ms`, `30s`, `1h30m` or `PT30S`.
+
     **Generated clients** encode a `/` in a path, which the server refuses. For keys with `/`, use `putEntryByQuery`,
-    `getEntryByQuery`, `operateOnEntryByQuery` and `deleteEntries`. They take the key and the namespace in the query.
+    `getEntryByQuery`, `operateOnEntryByQuery` and `deleteEntries`. They take the key and the namespace in the query. Java
+    clients need the generator options in docs/start/other-services.md, such as `--name-mappings java=javaRuntime`.
 servers:
   - url: /
     description: The node that serves this document
@@ -85,8 +88,6 @@ security:
 
 paths:
   /v1/kv/{key}:
-    parameters:
-      - $ref: '#/components/parameters/keyInPath'
     get:
       operationId: getEntry
       tags: [entries]
@@ -100,6 +101,7 @@ paths:
         - $ref: '#/components/parameters/ifNoneMatchRead'
         - $ref: '#/components/parameters/ifMatchRead'
         - $ref: '#/components/parameters/revisionOfEntry'
+        - $ref: '#/components/parameters/keyInPath'
       responses:
         '200': { $ref: '#/components/responses/Entry' }
         '304': { $ref: '#/components/responses/NotModified' }
@@ -125,6 +127,7 @@ paths:
         - $ref: '#/components/parameters/ifNoneMatchRead'
         - $ref: '#/components/parameters/ifMatchRead'
         - $ref: '#/components/parameters/revisionOfEntry'
+        - $ref: '#/components/parameters/keyInPath'
       responses:
         '200': { $ref: '#/components/responses/Entry' }
         '304': { $ref: '#/components/responses/NotModified' }
@@ -156,6 +159,7 @@ paths:
         - $ref: '#/components/parameters/deadline'
         - $ref: '#/components/parameters/fence'
         - $ref: '#/components/parameters/reason'
+        - $ref: '#/components/parameters/keyInPath'
       requestBody: { $ref: '#/components/requestBodies/Value' }
       responses:
         '200': { $ref: '#/components/responses/Replaced' }
@@ -229,6 +233,7 @@ paths:
         - $ref: '#/components/parameters/deadline'
         - $ref: '#/components/parameters/fence'
         - $ref: '#/components/parameters/reason'
+        - $ref: '#/components/parameters/keyInPath'
       responses:
         '200': { $ref: '#/components/responses/DeletedEntry' }
         '204': { $ref: '#/components/responses/Deleted' }
@@ -677,8 +682,6 @@ paths:
         '503': { $ref: '#/components/responses/Unavailable' }
         '504': { $ref: '#/components/responses/Timeout' }
   /v1/namespaces/{namespace}:
-    parameters:
-      - $ref: '#/components/parameters/namespace'
     get:
       operationId: getNamespace
       tags: [namespaces]
@@ -687,6 +690,7 @@ paths:
       parameters:
         - $ref: '#/components/parameters/consistency'
         - $ref: '#/components/parameters/timeout'
+        - $ref: '#/components/parameters/namespace'
       responses:
         '200': { $ref: '#/components/responses/Namespace' }
         '400': { $ref: '#/components/responses/BadRequest' }
@@ -709,6 +713,7 @@ paths:
         - $ref: '#/components/parameters/ifNoneMatchWrite'
         - $ref: '#/components/parameters/idempotencyKey'
         - $ref: '#/components/parameters/deadline'
+        - $ref: '#/components/parameters/namespace'
       requestBody: { $ref: '#/components/requestBodies/NamespaceSettings' }
       responses:
         '200': { $ref: '#/components/responses/NamespaceReady' }
@@ -773,9 +778,6 @@ paths:
         '503': { $ref: '#/components/responses/Unavailable' }
         '504': { $ref: '#/components/responses/Timeout' }
   /v1/namespaces/{namespace}/kv/{key}:
-    parameters:
-      - $ref: '#/components/parameters/namespace'
-      - $ref: '#/components/parameters/keyInPath'
     get:
       operationId: getEntryInNamespace
       tags: [namespaces]
@@ -788,6 +790,8 @@ paths:
         - $ref: '#/components/parameters/ifNoneMatchRead'
         - $ref: '#/components/parameters/ifMatchRead'
         - $ref: '#/components/parameters/revisionOfEntry'
+        - $ref: '#/components/parameters/namespace'
+        - $ref: '#/components/parameters/keyInPath'
       responses:
         '200': { $ref: '#/components/responses/Entry' }
         '304': { $ref: '#/components/responses/NotModified' }
@@ -812,6 +816,8 @@ paths:
         - $ref: '#/components/parameters/ifNoneMatchRead'
         - $ref: '#/components/parameters/ifMatchRead'
         - $ref: '#/components/parameters/revisionOfEntry'
+        - $ref: '#/components/parameters/namespace'
+        - $ref: '#/components/parameters/keyInPath'
       responses:
         '200': { $ref: '#/components/responses/Entry' }
         '304': { $ref: '#/components/responses/NotModified' }
@@ -842,6 +848,8 @@ paths:
         - $ref: '#/components/parameters/deadline'
         - $ref: '#/components/parameters/fence'
         - $ref: '#/components/parameters/reason'
+        - $ref: '#/components/parameters/namespace'
+        - $ref: '#/components/parameters/keyInPath'
       requestBody: { $ref: '#/components/requestBodies/Value' }
       responses:
         '200': { $ref: '#/components/responses/Replaced' }
@@ -884,6 +892,7 @@ paths:
         - $ref: '#/components/parameters/fence'
         - $ref: '#/components/parameters/reason'
         - $ref: '#/components/parameters/window'
+        - $ref: '#/components/parameters/namespace'
       responses:
         '200': { $ref: '#/components/responses/Sum' }
         '204': { $ref: '#/components/responses/Touched' }
@@ -913,6 +922,8 @@ paths:
         - $ref: '#/components/parameters/deadline'
         - $ref: '#/components/parameters/fence'
         - $ref: '#/components/parameters/reason'
+        - $ref: '#/components/parameters/namespace'
+        - $ref: '#/components/parameters/keyInPath'
       responses:
         '200': { $ref: '#/components/responses/DeletedEntry' }
         '204': { $ref: '#/components/responses/Deleted' }
@@ -1414,7 +1425,8 @@ paths:
       description: |-
         Without `token`, the request joins the queue of the lock, which is first come, first served. If others are before it
         and `wait` is over, it leaves the queue, and the answer is 409. A retry with the same `Idempotency-Key` keeps its
-        place.
+        place. A caller that disconnects while it waits leaves the queue, unless it retries within five seconds. Prefer `lease`
+        to `ttl`: the lock then ends soon after its holder has stopped renewing the lease.
 
         With `token`, the time to live of a lock that the caller holds starts again. Only `ttl` is then allowed.
       parameters:
@@ -2564,6 +2576,63 @@ paths:
         '429': { $ref: '#/components/responses/TooManyRequests' }
         '500': { $ref: '#/components/responses/Internal' }
         '503': { $ref: '#/components/responses/Unavailable' }
+  /ofrep/v1/evaluate/flags/{flag}:
+    post:
+      operationId: resolveFlag
+      tags: [flags]
+      summary: Returns the typed value of a flag, by OpenFeature's remote evaluation protocol (OFREP)
+      x-concord-role: concord-reader
+      description: Needs `read` on the flag, and on the shared rules if it refers to any. The body has at most 64 KiB.
+      parameters:
+        - name: flag
+          in: path
+          required: true
+          description: Name of the flag. It can contain slashes; write each as `/`.
+          schema: { type: string }
+          example: new-checkout
+        - $ref: '#/components/parameters/flagPrefix'
+        - $ref: '#/components/parameters/consistency'
+        - $ref: '#/components/parameters/timeout'
+      requestBody: { $ref: '#/components/requestBodies/OfrepRequest' }
+      responses:
+        '200': { $ref: '#/components/responses/OfrepResult' }
+        '400': { $ref: '#/components/responses/OfrepBadRequest' }
+        '401': { $ref: '#/components/responses/Unauthorized' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '404': { $ref: '#/components/responses/OfrepNoFlag' }
+        '413': { $ref: '#/components/responses/TooLarge' }
+        '415': { $ref: '#/components/responses/UnsupportedMediaType' }
+        '429': { $ref: '#/components/responses/TooManyRequests' }
+        '500': { $ref: '#/components/responses/Internal' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+  /ofrep/v1/evaluate/flags:
+    post:
+      operationId: resolveFlags
+      tags: [flags]
+      summary: Returns the typed values of all flags, by OFREP
+      x-concord-role: concord-reader
+      description: Needs `read` on the whole prefix, which has at most 10,000 flags. The body has at most 64 KiB.
+      parameters:
+        - name: If-None-Match
+          in: header
+          description: The `ETag` of an earlier answer. If the results are the same, the answer is 304.
+          schema: { type: string }
+          example: '"0f343b09-3112-3a20-b133-d67c2b018a3b"'
+        - $ref: '#/components/parameters/flagPrefix'
+        - $ref: '#/components/parameters/consistency'
+        - $ref: '#/components/parameters/timeout'
+      requestBody: { $ref: '#/components/requestBodies/OfrepRequest' }
+      responses:
+        '200': { $ref: '#/components/responses/OfrepResults' }
+        '304': { $ref: '#/components/responses/OfrepNotModified' }
+        '400': { $ref: '#/components/responses/OfrepBadRequest' }
+        '401': { $ref: '#/components/responses/Unauthorized' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '413': { $ref: '#/components/responses/TooLarge' }
+        '415': { $ref: '#/components/responses/UnsupportedMediaType' }
+        '429': { $ref: '#/components/responses/TooManyRequests' }
+        '500': { $ref: '#/components/responses/Internal' }
+        '503': { $ref: '#/components/responses/Unavailable' }
   /v1/diff:
     get:
       operationId: listDifferences
@@ -3626,7 +3695,9 @@ components:
     typedKey:
       name: key
       in: query
-      description: The key as a person types it. With local values, give a `timeout` of 15s, so that the instances can look for it.
+      description: |-
+        The key as a person types it. A number or a text evicts only that key, also if it is not cached or is being loaded.
+        With local values, give a `timeout` of 15s, so that the instances can look for it.
       schema: { type: string }
       example: '(4711, EUR)'
     storedKeyToEvict:
@@ -3759,11 +3830,12 @@ components:
     by:
       name: by
       in: query
-      description: Number that `increment` adds. It can be negative.
+      description: |-
+        Number that `increment` adds. It can be negative. Default: `1`.
       schema:
         type: integer
         format: int64
-        default: 1
+        x-concord-default: 1
       example: -2
     window:
       name: window
@@ -3777,11 +3849,12 @@ components:
     initial:
       name: initial
       in: query
-      description: Value that `increment` assumes for a missing entry, before it adds `by`
+      description: |-
+        Value that `increment` assumes for a missing entry, before it adds `by`. Default: `0`.
       schema:
         type: integer
         format: int64
-        default: 0
+        x-concord-default: 0
       example: 100
     namespace:
       name: namespace
@@ -3800,10 +3873,11 @@ components:
     namespaceInQuery:
       name: namespace
       in: query
-      description: "The namespace of the entries, also one whose name a path cannot contain"
+      description: |-
+        The namespace of the entries, also one whose name a path cannot contain. Default: `default`.
       schema:
         type: string
-        default: default
+        x-concord-default: default
       example: default
     namespaceNamed:
       name: namespace
@@ -3855,20 +3929,20 @@ components:
       in: query
       description: |-
         Maximum time to wait for the lock, in addition to `timeout`. With `ttl` it can be at most
-        `concord.request.timeout-millis-max` (default: 60 seconds), with `lease` a day.
+        `concord.request.timeout-millis-max` (default: 60 seconds), with `lease` a day. Default: `0s`.
       schema:
         type: string
-        default: 0s
+        x-concord-default: 0s
       example: 100ms
     lockTtl:
       name: ttl
       in: query
       description: |-
         Time to live of the lock. The time in `wait` is added to it. Each request with `token` starts it again. Not allowed
-        together with `lease`.
+        together with `lease`. Default: `30s`.
       schema:
         type: string
-        default: 30s
+        x-concord-default: 30s
       example: 1m
     shared:
       name: shared
@@ -3949,10 +4023,10 @@ components:
       in: query
       description: |-
         Time to live of the registration, or `never`. Send the request again before it expires. Not allowed together with
-        `lease`.
+        `lease`. Default: `15s`.
       schema:
         type: string
-        default: 15s
+        x-concord-default: 15s
       example: 30s
     healthy:
       name: healthy
@@ -4350,6 +4424,11 @@ components:
                 maxBytes: 1048576
             none:
               value: {}
+    OfrepRequest:
+      content:
+        application/json:
+          schema: { $ref: '#/components/schemas/OfrepRequest' }
+          example: { context: { targetingKey: alice, country: DE } }
     FlagContext:
       required: true
       content:
@@ -5134,6 +5213,45 @@ components:
       content:
         application/json:
           schema: { $ref: '#/components/schemas/FlagEvaluation' }
+    OfrepResult:
+      description: The result of the evaluation
+      headers:
+        Cache-Control: { $ref: '#/components/headers/Cache-Control' }
+        Concord-Revision: { $ref: '#/components/headers/Concord-Revision' }
+      content:
+        application/json:
+          schema: { $ref: '#/components/schemas/OfrepResult' }
+    OfrepResults:
+      description: The result or the error of each flag
+      headers:
+        Cache-Control: { $ref: '#/components/headers/Cache-Control' }
+        Concord-Revision: { $ref: '#/components/headers/Concord-Revision' }
+        ETag: { description: Digest of the results, schema: { type: string } }
+      content:
+        application/json:
+          schema: { $ref: '#/components/schemas/OfrepResults' }
+    OfrepNotModified:
+      description: The results have the `ETag` in `If-None-Match`
+      headers:
+        Cache-Control: { $ref: '#/components/headers/Cache-Control' }
+        Concord-Revision: { $ref: '#/components/headers/Concord-Revision' }
+        ETag: { description: Digest of the results, schema: { type: string } }
+    OfrepNoFlag:
+      description: The flag does not exist
+      headers:
+        Cache-Control: { $ref: '#/components/headers/Cache-Control' }
+      content:
+        application/json:
+          schema: { $ref: '#/components/schemas/OfrepResult' }
+    OfrepBadRequest:
+      description: The flag or the context is invalid. A malformed query gets a `Problem`.
+      headers:
+        Cache-Control: { $ref: '#/components/headers/Cache-Control' }
+      content:
+        application/json:
+          schema: { $ref: '#/components/schemas/OfrepResult' }
+        application/problem+json:
+          schema: { $ref: '#/components/schemas/Problem' }
     NoFlag:
       description: The flag does not exist
       headers:
@@ -5541,7 +5659,9 @@ components:
           examples:
             lock-held: { $ref: '#/components/examples/lock-held' }
     Compacted:
-      description: The store no longer has the revision
+      description: |-
+        The store no longer has the revision. A node keeps a commit of more than 8 MiB for a minute, or until the store has grown
+        by 32 MiB, and not across a restart. After that, only watches and cursors of its keys get this answer.
       headers:
         Cache-Control: { $ref: '#/components/headers/Cache-Control' }
       content:
@@ -6214,6 +6334,27 @@ components:
         line: { type: integer, minimum: 1 }
         message: { type: string }
         fatal: { type: boolean, description: Whether the flag cannot be evaluated at all }
+    OfrepRequest:
+      type: object
+      properties:
+        context: { $ref: '#/components/schemas/FlagContext' }
+    OfrepResult:
+      description: The result of an evaluation, or an error. With the status 400 or 404, it also has the members of a `Problem`.
+      type: object
+      properties:
+        key: { type: string, description: Name of the flag }
+        reason: { type: string, enum: [STATIC, DEFAULT, TARGETING_MATCH, DISABLED] }
+        variant: { type: string, description: Empty if `value` is missing }
+        value: { description: Missing if the caller must use its own default value }
+        metadata: { type: object, additionalProperties: true }
+        errorCode: { type: string, enum: [FLAG_NOT_FOUND, PARSE_ERROR, INVALID_CONTEXT, GENERAL] }
+        errorDetails: { type: string }
+    OfrepResults:
+      type: object
+      additionalProperties: false
+      required: [flags]
+      properties:
+        flags: { type: array, items: { $ref: '#/components/schemas/OfrepResult' } }
     FlagContext:
       description: The attributes of a user. `targetingKey` is a text that identifies the user. Long numbers stay exact.
       type: object
@@ -7022,6 +7163,7 @@ components:
       properties:
         token: { $ref: '#/components/schemas/LockToken' }
         owner: { type: string, description: Subject of the caller }
+        instance: { type: string, description: Name of the application instance that asked. Java clients give it. }
         since: { type: string, format: date-time, description: Time when the caller asked for the lock }
         expires: { type: string, format: date-time }
         lease: { $ref: '#/components/schemas/LeaseId' }

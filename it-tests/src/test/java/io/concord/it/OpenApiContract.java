@@ -63,7 +63,7 @@ abstract class OpenApiContract {
 
     private void drive(OpenApiOperation operation) throws IOException {
         tokens.clear();
-        if (operation.path().startsWith("/v1/flags/")) {
+        if (operation.path().contains("/flags/")) {
             // Earlier examples delete all entries.
             new Client(endpoint(), token(TokenGroup.WRITER))
                     .put("flags/new-checkout", "{\"variants\": {\"on\": true, \"off\": false}}");

@@ -100,6 +100,15 @@ class OpenApiTest {
                 .doesNotContain("");
     }
 
+    /** A generator would declare such a parameter twice. */
+    @Test
+    void no_operation_overrides_a_parameter_of_its_path() {
+        assertThat(document.operations())
+                .allSatisfy(operation -> assertThat(operation.parameters())
+                        .hasSize(operation.item().path("parameters").size()
+                                + operation.node().path("parameters").size()));
+    }
+
     /** A generator leaves a body without a schema out of its methods. */
     @Test
     void every_body_has_a_schema() {

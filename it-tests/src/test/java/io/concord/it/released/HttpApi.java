@@ -126,9 +126,10 @@ final class HttpApi {
         return Stream.of(
                         value(name, schema, ASKED),
                         parameter.path("required").asBoolean(false) ? Stream.of("needs " + name) : Stream.<String>of(),
-                        schema.has("default")
-                                ? Stream.of(name + " = " + schema.get("default").asString())
-                                : Stream.<String>of())
+                        Stream.of("default", "x-concord-default")
+                                .filter(schema::has)
+                                .map(keyword ->
+                                        name + " = " + schema.get(keyword).asString()))
                 .flatMap(facts -> facts);
     }
 
