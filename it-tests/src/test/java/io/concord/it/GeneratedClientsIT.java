@@ -2,6 +2,8 @@ package io.concord.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.concord.cli.dev.keys.TokenGroup;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,15 +14,22 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Runs the programs in {@code src/generated-clients} with the clients that OpenAPI Generator makes from the document. Needs {@code
- * python3} with pip, {@code node} and {@code npm} on the {@code PATH}, and downloads the rest.
+ * Runs the programs in {@code src/generated-clients} with the clients that OpenAPI Generator makes from the document, and the
+ * examples of the guide for other services. Needs {@code python3} with pip, {@code node} and {@code npm} on the {@code PATH}, and
+ * downloads the rest.
  */
 @Tag("long")
 @OnEmbeddedHost
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 class GeneratedClientsIT {
+    static final String GUIDE = "docs/start/other-services.md";
+
+    private static final String JAVA =
+            Path.of(System.getProperty("java.home"), "bin", "java").toString();
     private static final String GENERATOR_VERSION = "7.27.0";
     private static final String TYPESCRIPT = "typescript@5.9.3";
 
@@ -37,12 +46,19 @@ class GeneratedClientsIT {
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
     static void downloadGenerator() throws Exception {
         Files.writeString(Files.createDirectories(WORK).resolve("openapi.yaml"), OpenApiDocument.text());
-        run(command(
-                        "-ntp -N dependency:copy -Dmdep.stripVersion -Dartifact=org.openapitools:openapi-generator-cli:"
-                                + GENERATOR_VERSION,
-                        Clusters.projectHome().resolve("mvnw").toString(),
-                        "-DoutputDirectory=" + WORK)
-                .directory(Clusters.projectHome().toFile()));
+        maven(
+                "-N dependency:copy -Dmdep.stripVersion -Dartifact=org.openapitools:openapi-generator-cli:"
+                        + GENERATOR_VERSION,
+                WORK);
+        for (var example : Examples.of(GUIDE, "sh")) {
+            run(command(example.strip().replaceFirst("^java ", "").replaceAll("[\\s\\\\]+", " "), JAVA));
+        }
+    }
+
+    private static void maven(String words, Path output) throws IOException, InterruptedException {
+        var home = Clusters.projectHome();
+        run(command("-ntp " + words, home.resolve("mvnw").toString(), "-DoutputDirectory=" + output)
+                .directory(home.toFile()));
     }
 
     @Test
@@ -67,13 +83,72 @@ class GeneratedClientsIT {
         assertThat(runWithStore("node typescript/shop.js")).contains("done");
     }
 
-    private static void generate(String generator, String folder) throws IOException, InterruptedException {
-        var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        run(command("-jar openapi-generator-cli.jar generate -i openapi.yaml -g " + generator + " -o " + folder, java));
+    @ParameterizedTest
+    @CsvSource({"native, native", "resteasy, microprofile", "jersey, microprofile"})
+    void a_java_client_puts_gets_lists_transacts_locks_and_follows_changes(String name, String library)
+            throws Exception {
+        maven(
+                "-f it-tests/src/generated-clients/java dependency:copy-dependencies -P" + name,
+                WORK.resolve(name + "/lib"));
+        var compiler = new ArrayList<>(List.of(
+                JAVA + "c",
+                PROGRAMS.resolve("java/Shop.java").toString(),
+                connection(library).toString()));
+        try (var files = Files.walk(WORK.resolve(library + "/src/main/java"))) {
+            files.filter(Files::isRegularFile).map(Path::toString).forEach(compiler::add);
+        }
+        var classPath = "-cp " + name + "/classes" + File.pathSeparator + name + "/lib/*";
+        run(command(
+                classPath + " -proc:none -encoding UTF-8 -d " + name + "/classes", compiler.toArray(String[]::new)));
+
+        assertThat(runWithStore(classPath + " -Djava.io.tmpdir=" + name + " Shop " + name, JAVA))
+                .contains("done");
     }
 
-    private String runWithStore(String words) throws IOException, InterruptedException {
-        var program = command(words);
+    @Test
+    void the_java_examples_of_the_guide_are_parts_of_the_programs() throws IOException {
+        var programs = Files.readString(connection("native")) + Files.readString(connection("microprofile"));
+
+        assertThat(programs)
+                .containsIgnoringWhitespaces(Examples.of(GUIDE, "java").toArray(String[]::new));
+    }
+
+    /** The last example reads a flag with OpenFeature's own provider for OFREP. */
+    @Test
+    void the_python_examples_of_the_guide_print_what_their_comments_say() throws Exception {
+        var program = String.join("\n", Examples.of(GUIDE, "python"));
+        Files.copy(PROGRAMS.resolve("guide-requirements.txt"), WORK.resolve("guide-requirements.txt"));
+        run(command("python3 -m pip install --target guide -r guide-requirements.txt"));
+        Files.writeString(WORK.resolve("guide/guide.py"), program);
+        Shell.of(host, TokenGroup.WRITER).concord("flag", "set", "new-dashboard", "on");
+        var writer = host.client(TokenGroup.WRITER);
+        writer.send("PUT", Client.namespace("prices"), null);
+        writer.send("PUT", Client.kv("prices", "l:4711"), new byte[1]);
+        writer.send("PUT", Client.kv("prices", "l:4712"), new byte[1]);
+
+        var printed = runWithStore("python3 guide/guide.py");
+
+        assertThat(printed.lines())
+                .containsExactlyElementsOf(program.lines()
+                        .filter(line -> line.startsWith("print("))
+                        .map(line -> line.replaceFirst(".* # ", ""))
+                        .toList());
+        assertThat(Client.text(writer.send("GET", "/v1/kv?namespace=prices", null)))
+                .contains("l:4712")
+                .doesNotContain("l:4711");
+    }
+
+    private static Path connection(String library) {
+        return PROGRAMS.resolve("java/" + library + "/Connection.java");
+    }
+
+    private static void generate(String generator, String folder) throws IOException, InterruptedException {
+
+        run(command("-jar openapi-generator-cli.jar generate -i openapi.yaml -g " + generator + " -o " + folder, JAVA));
+    }
+
+    private String runWithStore(String words, String... first) throws IOException, InterruptedException {
+        var program = command(words, first);
         program.environment().put("CONCORD_ENDPOINTS", host.endpoint().toString());
         program.environment().put("CONCORD_TOKEN", host.store().token());
         return run(program);

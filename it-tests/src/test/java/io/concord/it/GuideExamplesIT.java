@@ -23,12 +23,13 @@ import org.junit.jupiter.api.io.TempDir;
  * variables that an example may use without declaring them.
  */
 class GuideExamplesIT {
-    /** These pages need further libraries. {@link DocumentsTest} and {@link OutsideProjectsIT} find their examples in other modules. */
+    /** These pages need further libraries. Other tests, such as {@link DocumentsTest}, find their examples in compiled code. */
     private static final Set<String> COMPILED_ELSEWHERE = Set.of(
             "docs/caches/caffeine.md",
             "docs/caches/quarkus.md",
             "docs/caches/sessions.md",
             "docs/coordination/spring-coordination.md",
+            GeneratedClientsIT.GUIDE,
             "docs/start/testing.md");
 
     private static final Pattern DECLARATIONS = Pattern.compile("@|(public|void|class|record) ");
