@@ -9,7 +9,8 @@ const rows = (page: Page) => page.locator("tbody").getByRole("row");
 async function acquire(store: Store, path: string, owner?: string, wait?: string): Promise<number> {
     const token = owner && (await store.createToken({ name: owner, groups: ["concord-writer"] })).token;
     const headers = { "Idempotency-Key": `${crypto.randomUUID()};instance=shop+on+web-1` };
-    return (await store.request<{ token: number }>("POST", path, { query: { ttl: "10m", wait }, token, headers })).token;
+    return (await store.request<{ token: number }>("POST", path, { query: { ttl: "10m", wait }, token, headers }))
+        .token;
 }
 
 async function auditedReleases(store: Store, token: number): Promise<unknown[]> {

@@ -47,7 +47,10 @@ export function EvictDialog({
 
     async function run(header: WriteHeaders) {
         try {
-            return await evict({ namespace, [kind]: typed, exact: (kind === "key" && !isUnfound) || undefined }, header);
+            return await evict(
+                { namespace, [kind]: typed, exact: (kind === "key" && !isUnfound) || undefined },
+                header,
+            );
         } catch (error) {
             if (!hasCode(error, "conflict")) throw error;
             setUnfound(typed);
@@ -73,7 +76,8 @@ export function EvictDialog({
             {isUnfound && (
                 <Notice kind="warn">
                     Nothing was evicted: the key was not found, or an instance did not answer. Check the key. If it is
-                    right, evict it anyway, because an instance may be loading it. That can drop all local values of this cache.
+                    right, evict it anyway, because an instance may be loading it. That can drop all local values of
+                    this cache.
                 </Notice>
             )}
         </ChangeDialog>

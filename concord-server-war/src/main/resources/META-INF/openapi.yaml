@@ -6957,6 +6957,7 @@ components:
               problem: { type: string }
               closed: { type: boolean }
               tables: { type: array, items: { $ref: '#/components/schemas/CacheTable' } }
+              keys: { type: string, description: "The kinds of keys that a local cache has had: SIMPLE or COMPLEX" }
         answers:
           type: array
           items:

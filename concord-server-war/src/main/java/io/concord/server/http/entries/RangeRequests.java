@@ -139,7 +139,8 @@ final class RangeRequests {
                 .orElseThrow(() -> new RequestFailure(
                         ErrorCode.COMPACTED,
                         "revision " + revision + " of the cursor is no longer available, the oldest is "
-                                + (view.recentCommits().oldestRevision() - 1) + "; start again without the cursor"));
+                                + (view.retainedCommits().oldestRevision(range.namespace(), range.keys()) - 1)
+                                + "; start again without the cursor"));
     }
 
     /** Returns whether the namespace does not exist. With a cursor it may be gone: the recent commits still have its entries. */
