@@ -61,7 +61,7 @@ class HttpsIT {
         Callable<Integer> waiting = () -> Client.json(client.send("GET", "/v1/locks/tls", null))
                 .getJsonArray("waiting")
                 .size();
-        client.post("/v1/locks/tls?ttl=5m");
+        var held = Client.json(client.post("/v1/locks/tls?ttl=5m"));
         assertThat(Client.code(client.post("/v1/locks/tls?wait=1s"))).isEqualTo("lock-held");
 
         try (var socket = connect()) {
@@ -73,6 +73,9 @@ class HttpsIT {
         }
 
         await().atMost(TIMEOUT).until(waiting, count -> count == 0);
+        assertThat(client.send("DELETE", "/v1/locks/tls?token=" + held.get("token"), null)
+                        .statusCode())
+                .isEqualTo(204);
     }
 
     @Test
