@@ -1,5 +1,6 @@
 package io.concord.server.http.batch;
 
+import io.concord.core.model.RequestId;
 import io.concord.core.protocol.Headers;
 import io.concord.core.protocol.QueryParameters;
 import io.concord.core.protocol.batch.ConnectionRequest;
@@ -56,7 +57,8 @@ final class FrameRequest extends HttpServletRequestWrapper {
     @Override
     public @Nullable String getHeader(String name) {
         return switch (name) {
-            case Headers.IDEMPOTENCY_KEY -> single.requestId();
+            // Refuses an empty id, which would count as absent. The answer to a frame cannot name a generated one.
+            case Headers.IDEMPOTENCY_KEY -> new RequestId(single.requestId()).text();
             case Headers.FENCE -> single.fence().isEmpty() ? null : single.fence();
             case Headers.DEADLINE ->
                 message.deadlineMillis() == 0
