@@ -102,6 +102,13 @@ class RunbookTest {
                             "Replace a Secret", ChartIT.class,
                             "Argo CD and other tools that only render", ChartIT.class,
                             "Without Helm", ChartIT.class)),
+            Map.entry(
+                    GeneratedClientsIT.GUIDE,
+                    Map.of(
+                            "With the JDK's HTTP client",
+                            GeneratedClientsIT.class,
+                            "With MicroProfile Rest Client",
+                            GeneratedClientsIT.class)),
             Map.entry("docs/start/store.md", Map.of("Start a cluster", DevCommandIT.class)),
             Map.entry(
                     "README.md",
