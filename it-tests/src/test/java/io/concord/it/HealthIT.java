@@ -63,6 +63,8 @@ class HealthIT {
     void repair() {
         pauses.resumeAll();
         ALL.stream().filter(id -> !cluster.isRunning(id)).forEach(cluster::start);
+        // Until the new process has joined, the command can take the stopped one for a voter, and do nothing.
+        eventually(() -> assertThat(client(victim).status()).containsKey("leader"));
         eventually(() -> assertThat(
                         run(cluster.endpoints(), "member", "replace", victim).exitCode())
                 .isZero());
