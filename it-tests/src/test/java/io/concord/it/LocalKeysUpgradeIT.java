@@ -32,7 +32,14 @@ import org.springframework.cache.interceptor.SimpleKey;
 @OnEmbeddedHost
 class LocalKeysUpgradeIT {
     @ParameterizedTest
-    @ValueSource(strings = {ServerRelease.LAST, ServerRelease.LEVEL_6, ServerRelease.LEVEL_5, ServerRelease.LEVEL_4})
+    @ValueSource(
+            strings = {
+                ServerRelease.LAST,
+                ServerRelease.LEVEL_7,
+                ServerRelease.LEVEL_6,
+                ServerRelease.LEVEL_5,
+                ServerRelease.LEVEL_4
+            })
     void old_and_new_clients_evict_each_others_keys(String release, Host host) throws IOException {
         // A cache that the client of level 4 has used sends no notices for a minute.
         var cache = "local-keys-" + release;
@@ -55,6 +62,8 @@ class LocalKeysUpgradeIT {
     @CsvSource({
         ServerRelease.LAST + ", SHARED",
         ServerRelease.LAST + ", LOCAL",
+        ServerRelease.LEVEL_7 + ", SHARED",
+        ServerRelease.LEVEL_7 + ", LOCAL",
         ServerRelease.LEVEL_6 + ", SHARED",
         ServerRelease.LEVEL_6 + ", LOCAL",
         ServerRelease.LEVEL_5 + ", SHARED",

@@ -21,7 +21,7 @@ import javax.cache.configuration.MutableConfiguration;
 import org.springframework.cache.Cache;
 import org.springframework.cache.interceptor.SimpleKey;
 
-/** The caches of format levels 3 and 4 in {@link ReleasedData}. The stored bytes have the names and fields of the records here. */
+/** The caches of format levels 3, 4 and 8 in {@link ReleasedData}. The stored bytes have the names and fields of the records here. */
 final class ReleasedCaches implements AutoCloseable {
     record Offer(String title, Optional<Integer> price) {}
 
@@ -49,6 +49,8 @@ final class ReleasedCaches implements AutoCloseable {
                 Map.of(
                         "concord.client.serial-filter", "io.concord.it.*",
                         "concord.client.compress-from-bytes", "2000",
+                        "concord.client.caches.carts-snapshot.preset", "shared",
+                        "concord.client.caches.carts-log.preset", "shared",
                         "concord.client.caches.lent-snapshot.near-cache", "coherent",
                         "concord.client.caches.lent-log.near-cache", "coherent"));
     }
@@ -84,6 +86,18 @@ final class ReleasedCaches implements AutoCloseable {
         local.get("evicted", () -> "old");
         local.evictIfPresent("evicted");
         awaitLocalHit(local, "Emma");
+    }
+
+    /** Fills a cache of the shared preset with a put, which it must keep, and a load, which it may drop. */
+    void writeLevel8(String part) {
+        var carts = carts(part);
+        carts.put("put", new Receipt(8));
+        carts.get("loaded", () -> new Receipt(9));
+        await().until(() -> namespace("carts-" + part).getInt("entries") == 2);
+    }
+
+    Cache carts(String part) {
+        return spring("carts-" + part, CacheSettings.DEFAULTS.withMaxEntries(2));
     }
 
     Cache local(String part) {

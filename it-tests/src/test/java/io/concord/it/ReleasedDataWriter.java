@@ -93,6 +93,8 @@ class ReleasedDataWriter {
         writeCaches(part);
         caches.write(part);
         caches.writeLevel4(part);
+        caches.writeLevel8(part);
+        post("/v1/kv/requests/" + part + "?op=increment&window=24h");
         writeShop(part);
         writeNamedImport(part);
         alice.services().register(new Instance("shop-" + part, "a", "a.example", 8443, Map.of("zone", "Zürich")));

@@ -16,10 +16,13 @@ import java.util.stream.Stream;
 /** The code of a release in a server definition: the WAR, and the two jars that Open Liberty itself loads. */
 record ServerRelease(Path war, Path classes, Path core) {
     private static final String VERSION = "0.1.0-SNAPSHOT";
-    private static final Duration BUILD_TIMEOUT = Duration.ofMinutes(10);
+    private static final Duration BUILD_TIMEOUT = Duration.ofMinutes(20);
 
     /** The newest release. */
-    static final String LAST = "6cdb2fb2";
+    static final String LAST = "511b30ff";
+
+    /** The newest release of format level 7, whose shared caches never drop a load. */
+    static final String LEVEL_7 = "6cdb2fb2";
 
     /** The newest release of format level 6, whose backups have no tokens. */
     static final String LEVEL_6 = "ba5cf01f";
@@ -34,7 +37,7 @@ record ServerRelease(Path war, Path classes, Path core) {
     static final String LEVEL_3 = "fcd284b2";
 
     /** The releases whose client and adapter for Spring are built, too. */
-    private static final Set<String> WITH_CLIENT = Set.of(LAST, LEVEL_6, LEVEL_5, LEVEL_4, LEVEL_3);
+    private static final Set<String> WITH_CLIENT = Set.of(LAST, LEVEL_7, LEVEL_6, LEVEL_5, LEVEL_4, LEVEL_3);
 
     /** Returns the release that this build has installed. */
     static ServerRelease current() {
@@ -75,17 +78,22 @@ record ServerRelease(Path war, Path classes, Path core) {
         if (checkout != null) {
             return Path.of(checkout).toAbsolutePath();
         }
-        var home = Path.of("target", "releases", commit).toAbsolutePath();
+        var parts = WITH_CLIENT.contains(commit)
+                ? "concord-server-war,concord-spring-adapter -Pquick"
+                : "concord-server-war";
+        return build(commit, commit, "-pl " + parts + " -am package -Dmaven.test.skip -Djacoco.skip");
+    }
+
+    /** Runs Maven on the sources of a commit, in a folder below {@code target/releases}, unless an earlier run has done so. */
+    static Path build(String commit, String folder, String arguments) throws IOException {
+        var home = Path.of("target", "releases", folder).toAbsolutePath();
         var done = home.resolve("built");
         if (!Files.exists(done)) {
             Clusters.delete(home);
             Files.createDirectories(home);
-            var parts = WITH_CLIENT.contains(commit)
-                    ? "concord-server-war,concord-spring-adapter -Pquick"
-                    : "concord-server-war";
             var line = ("cd '%s' && git -C '%s' archive -o \"$PWD/sources.tar\" %s && tar -xf sources.tar"
-                            + " && exec ./mvnw -q -pl %s -am package -Dmaven.test.skip -Djacoco.skip")
-                    .formatted(home, Clusters.projectHome(), commit, parts);
+                            + " && exec ./mvnw -q %s")
+                    .formatted(home, Clusters.projectHome(), commit, arguments);
             var build = new Shell(Map.of()).start(line).await(BUILD_TIMEOUT);
             assertThat(build.exitCode())
                     .as("the build of %s, which needs the git history: %s", commit, build)

@@ -109,7 +109,8 @@ final class JavaApi {
             "io.concord.embedded.Fault",
             "io.concord.jcache.api.ConcordCache",
             "io.concord.jcache.api.ConcordCaches",
-            "io.concord.server.events.ClusterEvent");
+            "io.concord.server.events.ClusterEvent",
+            "io.concord.telemetry.Telemetry");
 
     /** The superclass of every ordinary class, record or enum. */
     private static final Set<String> IMPLIED = Set.of("java.lang.Object", "java.lang.Record", "java.lang.Enum");
