@@ -122,6 +122,7 @@ class JsonOutputTest {
                 Golden.asItCame("namespace list", ""),
                 Golden.asItCame("namespace create", "s --max-entries 10"),
                 Golden.asItCame("namespace update", "s --evictable true", "namespace create s"),
+                Golden.asItCame("namespace remove-limit", "s max-size", "namespace create s --max-entries 10"),
                 Golden.asItCame("namespace clear", "s", "namespace create s"),
                 Golden.asItCame("namespace delete", "s", "namespace create s"),
                 Golden.asItCame("cache list", ""),

@@ -14,7 +14,7 @@ public enum SettingSource {
     ALL_CACHES,
     /**
      * Spring Boot's properties for Redis or Caffeine. They count only with a preset, for the caches that Spring creates. Caffeine's layer
-     * has {@code values=local}, and counts only for such values.
+     * has {@code values=local}, and its size counts only for such values.
      */
     OLD_CACHE;
 

@@ -6,12 +6,15 @@ import io.concord.cli.console.Terminal;
 import io.concord.client.Concord;
 import io.concord.client.ConcordException;
 import io.concord.client.RefusedException;
+import io.concord.client.internal.ConcordClient;
+import io.concord.core.operation.DataOperation.OpenCache;
 import io.concord.core.protocol.ErrorCode;
 import io.concord.core.protocol.client.EndpointAddress;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletionException;
 import java.util.logging.Handler;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
@@ -53,6 +56,19 @@ public final class JavaClient implements AutoCloseable {
 
     public Concord concord() {
         return concord;
+    }
+
+    /**
+     * Changes the settings that applications have given to a cache.
+     *
+     * @throws CommandFailure if the cluster refuses that, or does not answer
+     */
+    public void configure(OpenCache settings) {
+        try {
+            ((ConcordClient) concord).configure(settings).join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof ConcordException known ? failure(known) : e;
+        }
     }
 
     /** Returns the last warning in the client's log. After the loss of a lock, it has the reason. */

@@ -7,13 +7,18 @@ import io.concord.cli.console.HistoryWarning;
 import io.concord.cli.console.JsonValues;
 import io.concord.cli.console.Table;
 import io.concord.cli.remote.ChangeCommand;
+import io.concord.cli.remote.JavaClient;
 import io.concord.cli.remote.RemoteAnswer;
 import io.concord.cli.remote.RemoteCommand;
+import io.concord.core.model.Evictable;
+import io.concord.core.model.Namespace;
+import io.concord.core.operation.DataOperation.OpenCache;
 import io.concord.core.protocol.QueryParameters;
 import io.concord.core.protocol.Routes;
 import io.concord.transport.Request;
 import jakarta.json.JsonObject;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +34,7 @@ import picocli.CommandLine.Parameters;
             NamespaceCommand.ListAll.class,
             NamespaceCommand.Create.class,
             NamespaceCommand.Update.class,
+            NamespaceCommand.RemoveLimit.class,
             NamespaceCommand.Clear.class,
             NamespaceCommand.Delete.class
         })
@@ -37,8 +43,12 @@ public final class NamespaceCommand extends CommandGroup {
 
     /** A command for one namespace. */
     private abstract static class OfOne extends ChangeCommand {
-        @Parameters(paramLabel = "NAMESPACE", description = "Name of the namespace.")
+        @Parameters(index = "0", paramLabel = "NAMESPACE", description = "Name of the namespace.")
         private String name = "";
+
+        Namespace namespace() {
+            return new Namespace(name);
+        }
 
         String path() {
             return NamespaceOption.fitsPath(name)
@@ -48,6 +58,14 @@ public final class NamespaceCommand extends CommandGroup {
 
         /** Reads the settings that the operator has chosen. */
         JsonObject operatorSettings() {
+            return ofOperator(read());
+        }
+
+        static JsonObject ofOperator(JsonObject space) {
+            return space.getOrDefault("operator", space).asJsonObject();
+        }
+
+        JsonObject read() {
             var found = JsonValues.objects(
                     send(Request.get(NamespaceOption.inQuery(Routes.NAMESPACES, name)))
                             .json(),
@@ -57,7 +75,7 @@ public final class NamespaceCommand extends CommandGroup {
                         ExitCodes.NOT_FOUND,
                         "namespace '" + name + "' does not exist; create it with 'concord namespace create'");
             }
-            return found.get(0).getOrDefault("operator", found.get(0)).asJsonObject();
+            return found.get(0);
         }
 
         /** Returns the request that deletes all entries and keeps the namespace. */
@@ -194,6 +212,39 @@ public final class NamespaceCommand extends CommandGroup {
             var answer = send(Request.put(path()).json(body.toString()));
             warnIfIgnored(settings);
             return showThat(answer, space -> "was updated");
+        }
+    }
+
+    @Command(
+            name = "remove-limit",
+            description = "Removes a limit of a namespace, whether an operator or an application has set it.",
+            exitCodeList = ExitCodes.NOT_FOUND_TEXT)
+    static final class RemoveLimit extends OfOne {
+        @Parameters(index = "1", paramLabel = "LIMIT", description = "max-entries or max-size.")
+        private String limit = "";
+
+        @Override
+        public Integer call() {
+            boolean ofEntries = limit.equals("max-entries");
+            if (!ofEntries && !limit.equals("max-size")) {
+                throw usage("'" + limit + "' is not a limit; give max-entries or max-size");
+            }
+            var member = ofEntries ? "maxEntries" : "maxBytes";
+            var space = read();
+            if (space.containsKey("application")
+                    && space.getJsonObject("application").containsKey(member)) {
+                var none = Optional.of(0L);
+                try (var client = new JavaClient(access(), terminal())) {
+                    client.configure(new OpenCache(
+                            namespace(),
+                            Evictable.UNSET,
+                            ofEntries ? none : Optional.empty(),
+                            ofEntries ? Optional.empty() : none));
+                }
+            }
+            var body = NamespaceSettingsOptions.repeating(ofOperator(space)).add(member, 0);
+            return showThat(
+                    send(Request.put(path()).json(body.build().toString())), changed -> "has no " + limit + " now");
         }
     }
 

@@ -3,6 +3,7 @@ package io.concord.cli.store;
 import io.concord.cli.console.JsonValues;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
+import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonValue;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -52,6 +53,13 @@ final class NamespaceSettingsOptions {
         return over(JsonValue.EMPTY_JSON_OBJECT);
     }
 
+    /** Returns the existing settings that a request with a limit would remove. */
+    static JsonObjectBuilder repeating(JsonObject existing) {
+        var body = Json.createObjectBuilder();
+        REPLACED_TOGETHER.stream().filter(existing::containsKey).forEach(name -> body.add(name, existing.get(name)));
+        return body;
+    }
+
     /** Returns a request body that also repeats those existing settings that the server would otherwise remove. */
     JsonObject over(JsonObject existing) {
         var body = Json.createObjectBuilder();
@@ -61,9 +69,7 @@ final class NamespaceSettingsOptions {
             body.add("maxEntries", 0);
         }
         if (defaultTtl != null || maxEntries != null || maxBytes != null) {
-            REPLACED_TOGETHER.stream()
-                    .filter(existing::containsKey)
-                    .forEach(name -> body.add(name, existing.get(name)));
+            body.addAll(repeating(existing));
         }
         JsonValues.add(body, "defaultTtl", defaultTtl);
         JsonValues.add(body, "maxEntries", maxEntries);

@@ -5,13 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.concord.cli.Shell;
 import io.concord.cli.Tap;
 import io.concord.cli.console.ExitCodes;
+import io.concord.client.internal.ConcordClient;
+import io.concord.core.model.Evictable;
+import io.concord.core.model.Namespace;
+import io.concord.core.operation.DataOperation.OpenCache;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class NamespaceCommandTest {
     @RegisterExtension
@@ -40,6 +47,34 @@ class NamespaceCommandTest {
 
         shell.json("PUT", "/v1/caches/max-age?namespace=rates", "{\"maxAge\":\"5s\"}");
         assertThat(shell.read("/v1/caches?namespace=rates")).contains("\"overriddenBy\":\"max-age\"");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"max-entries, maxEntries, maxBytes", "max-size, maxBytes, maxEntries"})
+    void remove_limit_removes_one_limit_of_both_the_application_and_the_operator(
+            String limit, String removed, String kept) {
+        try (var application = (ConcordClient) shell.store().connect()) {
+            application
+                    .configure(new OpenCache(new Namespace("carts"), Evictable.NO, Optional.of(5L), Optional.of(5000L)))
+                    .join();
+        }
+        shell.given("namespace update carts --max-entries 7 --max-bytes 7000 --default-ttl 1h");
+
+        namespace("remove-limit carts " + limit);
+
+        var space = shell.json("GET", "/v1/namespaces/carts", "");
+        assertThat(space).doesNotContainKey(removed);
+        assertThat(space.getJsonObject("application")).containsOnlyKeys(kept, "evictable");
+        assertThat(space.getJsonObject("operator")).containsOnlyKeys(kept, "defaultTtl");
+    }
+
+    @Test
+    void remove_limit_refuses_an_unknown_limit_and_creates_no_namespace() {
+        assertThat(shell.concord("namespace remove-limit carts max-entries")).isEqualTo(ExitCodes.NOT_FOUND);
+        assertThat(shell.concord("namespace remove-limit carts entries")).isNotZero();
+
+        assertThat(shell.err.toString()).contains("give max-entries or max-size");
+        assertThat(shell.read("/v1/namespaces")).doesNotContain("carts");
     }
 
     @Test

@@ -35,6 +35,7 @@ public final class OpeningRequest {
     private final Set<String> logged = ConcurrentHashMap.newKeySet();
     private final AtomicLong retryAtNanos = new AtomicLong();
     private volatile OpenCache wanted;
+    private volatile boolean expectsOwnLimits;
     private volatile boolean loads;
     private volatile boolean tooOld;
     private volatile boolean awaitsUpgrade;
@@ -45,6 +46,7 @@ public final class OpeningRequest {
         this.connection = connection;
         this.namespace = namespace;
         this.wanted = request(namespace, eviction, Evictable.UNSET);
+        this.expectsOwnLimits = !eviction.equals(Eviction.UNSET);
     }
 
     private static OpenCache request(Namespace namespace, Eviction eviction, Evictable otherwise) {
@@ -76,8 +78,8 @@ public final class OpeningRequest {
     /** Takes new settings. Returns whether that changes the request. */
     boolean use(CacheSetup setup) {
         var before = wanted;
-        wanted = request(
-                namespace, setup.evictionToSend(), setup.evictableIfEmpty() ? Evictable.IF_EMPTY : Evictable.UNSET);
+        expectsOwnLimits = setup.expectsOwnLimits();
+        wanted = request(namespace, setup.eviction(), setup.evictableIfEmpty() ? Evictable.IF_EMPTY : Evictable.UNSET);
         return !wanted.equals(before);
     }
 
@@ -144,20 +146,29 @@ public final class OpeningRequest {
             if (ready.created()) {
                 createdStamp = connection.stamp();
             }
-            open.entriesMax()
-                    .ifPresent(
-                            own -> compare("max-entries", own, ready.settings().entriesMax()));
-            open.bytesMax()
-                    .ifPresent(own -> compare("max-size", own, ready.settings().bytesMax()));
+            // A framework may have added its limits since this request was sent.
+            if (open.entriesMax().equals(wanted.entriesMax()) && open.bytesMax().equals(wanted.bytesMax())) {
+                compare("max-entries", open.entriesMax(), ready.settings().entriesMax());
+                compare("max-size", open.bytesMax(), ready.settings().bytesMax());
+            }
         }
     }
 
-    private void compare(String setting, long own, long inForce) {
-        if (own > 0 && own != inForce) {
+    private void compare(String setting, Optional<Long> own, long inForce) {
+        if (own.isEmpty() && inForce > 0 && expectsOwnLimits) {
             logOnce(
-                    "does not use its " + setting + " of " + own,
+                    "keeps a " + setting + " of " + inForce + " that this application does not set",
+                    "an operator, another application or an earlier start has set it. To remove it, run: concord namespace remove-limit "
+                            + forShell(namespace.name()) + " " + setting);
+        } else if (own.isPresent() && own.get() > 0 && own.get() != inForce) {
+            logOnce(
+                    "does not use its " + setting + " of " + own.get(),
                     "the operator's limit of " + inForce + " overrides it; see 'concord namespace list'");
         }
+    }
+
+    private static String forShell(String word) {
+        return word.matches("[\\w.:/-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
     }
 
     private void awaitUpgrade() {

@@ -115,20 +115,11 @@ public final class CacheSetup {
         return new Eviction(sharedLimits.get(EVICTABLE), sharedLimits.get(MAX_ENTRIES), sharedLimits.get(MAX_SIZE));
     }
 
-    /**
-     * Like {@link #eviction}, but removes the limits that the application no longer sets. An application that sets no preset, no size
-     * and no {@code evictable} removes no limit, because the cache may belong to another application.
-     */
-    public Eviction evictionToSend() {
-        var own = eviction();
-        boolean decides =
-                !own.equals(Eviction.UNSET) || (sources.ofPreset(VALUES).isPresent() && evictableIfEmpty());
-        return decides && get(VALUES).equals(CacheSetting.SHARED) && !sources.isIrreplaceable()
-                ? new Eviction(
-                        own.evictable(),
-                        Optional.of(own.maxEntries().orElse(0L)),
-                        Optional.of(own.maxBytes().orElse(0L)))
-                : own;
+    /** Returns whether the application has shared values with a preset, a size or {@code evictable}, and so expects no other limit. */
+    public boolean expectsOwnLimits() {
+        return get(VALUES).equals(CacheSetting.SHARED)
+                && (!eviction().equals(Eviction.UNSET)
+                        || sources.ofPreset(VALUES).isPresent());
     }
 
     /** Returns whether a namespace without entries becomes evictable if {@link #eviction} leaves that open. */

@@ -111,10 +111,21 @@ public record CacheSources(
                 : own;
     }
 
-    /** Omits the old cache's settings unless they suit these values. A limit or an expiry for cached results would lose data that only the cache has. */
+    /** Omits the old cache's settings that could lose data which only the cache has. Caffeine's size is meant for the heap of one instance. */
     CacheSources forValues(boolean areLocal) {
-        boolean isState = keepsAllEntries() && sharedPreset().isEmpty();
-        return isState || (hadLocalValues() && !areLocal) ? with(OLD_CACHE, all -> SettingLayer.EMPTY) : this;
+        boolean isState = hadLocalValues()
+                ? keepsAllEntries() || isIrreplaceable()
+                : keepsAllEntries() && sharedPreset().isEmpty();
+        if (isState) {
+            return with(OLD_CACHE, all -> SettingLayer.EMPTY);
+        }
+        return hadLocalValues() && !areLocal ? with(OLD_CACHE, CacheSources::withoutSize) : this;
+    }
+
+    private static SettingLayer withoutSize(SettingLayer layer) {
+        var others = new HashMap<>(layer.values());
+        others.remove(MAX_ENTRIES);
+        return new SettingLayer(others);
     }
 
     /** Returns whether the old cache was Caffeine. */

@@ -161,6 +161,7 @@ public final class SetupResolver {
     public void checkExpiry() {
         if (hasBothTimes()
                 && shared.expiryChoice.source() != CREATOR
+                && shared.expiryChoice.source() != OLD_CACHE
                 && !isLocal()
                 && !sources().client().isLocalByDefault()) {
             throw new InvalidSettingsException(
@@ -217,6 +218,12 @@ public final class SetupResolver {
                                     ? "spring.cache.caffeine.spec"
                                     : "spring.cache.redis.time-to-live"),
                     "its shared values may be state; set its time-to-live, or time-to-live=never to keep them");
+        }
+        if (sources().layer(OLD_CACHE).get(MAX_ENTRIES).isPresent()
+                && shared.eviction().maxEntries().isEmpty()) {
+            ignored(
+                    "the size of spring.cache.caffeine.spec",
+                    "its values are shared; set its max-entries, or max-entries=0 for no limit");
         }
         warnOfSharedLimits();
         if (local.isPrivate() && sources().chosen(CONTENTS).isPresent()) {

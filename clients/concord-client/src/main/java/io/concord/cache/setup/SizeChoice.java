@@ -20,10 +20,6 @@ import java.util.stream.Stream;
 
 /** Resolves {@code evictable}, {@code max-entries} and {@code max-size}, which depend on each other. */
 final class SizeChoice {
-    private static final SettingLayer NO_LIMITS = SettingLayer.EMPTY
-            .with(MAX_ENTRIES, new SettingValue<>(0L, DEFAULT))
-            .with(MAX_SIZE, new SettingValue<>(0L, DEFAULT));
-
     private SizeChoice() {}
 
     /** A setting that the result lacks stays as it is in the cluster. */
@@ -65,11 +61,9 @@ final class SizeChoice {
         var all = limitsOf(sources.layer(OLD_CACHE))
                 .with(limitsOf(sources.layer(FRAMEWORK)))
                 .with(own);
-        // With the shared preset, no limit implies evictable, and the cluster forgets the limits of earlier starts.
+        // With the shared preset, no limit implies evictable.
         return sources.ofPreset(EVICTABLE)
-                .map(ofPreset -> NO_LIMITS
-                        .with(all)
-                        .with(EVICTABLE, sources.chosen(EVICTABLE).orElse(ofPreset)))
+                .map(ofPreset -> all.with(EVICTABLE, sources.chosen(EVICTABLE).orElse(ofPreset)))
                 .orElse(all);
     }
 

@@ -24,6 +24,7 @@ import io.concord.client.internal.services.FoundServices;
 import io.concord.core.model.Namespace;
 import io.concord.core.operation.DataOperation;
 import io.concord.core.operation.DataOutcome;
+import io.concord.core.operation.Outcome;
 import io.concord.settings.ClientSettings;
 import io.concord.spi.EmbeddedLink;
 import io.concord.spi.Suspendable;
@@ -80,6 +81,11 @@ public final class ConcordClient implements Concord, EmbeddedLink.Client, Suspen
     public CompletableFuture<Boolean> deleteNamespaceAsync(String name) {
         return calls.write(new DataOperation.DestroyNamespace(new Namespace(name)))
                 .thenApply(outcome -> ((DataOutcome.NamespaceDestroyed) outcome).existed());
+    }
+
+    /** Sends an application's settings of a cache. The command line needs that, because no HTTP route changes them. */
+    public CompletableFuture<Outcome> configure(DataOperation.OpenCache settings) {
+        return calls.write(settings);
     }
 
     @Override

@@ -80,8 +80,7 @@ final class JCacheSettings implements BeanPostProcessor, PriorityOrdered, SmartI
 
     private void warnOfOldCache() {
         var old = new OldCache(environment);
-        boolean isAdopted = hasSetting("preset", "local|shared")
-                && (!old.origin.equals(OldCache.CAFFEINE_SPEC) || hasSetting("preset|values", "local"));
+        boolean isAdopted = hasPreset();
         var adopted = isAdopted ? old.origin.replaceAll("[.-]", "") : "";
         warn(
                 Stream.of("redis", "caffeine")
@@ -96,10 +95,9 @@ final class JCacheSettings implements BeanPostProcessor, PriorityOrdered, SmartI
         }
     }
 
-    /** Both arguments are regular expressions. */
-    private boolean hasSetting(String name, String value) {
+    private boolean hasPreset() {
         return StarterSettings.in(environment).entrySet().stream()
-                .anyMatch(setting -> setting.toString().matches("(?i).*[.](" + name + ")=\\s*(" + value + ")\\s*"));
+                .anyMatch(setting -> setting.toString().matches("(?i).*[.]preset=\\s*(local|shared)\\s*"));
     }
 
     private void warnWithoutSpringManager() {

@@ -108,6 +108,34 @@ class SettingsReachTest {
     }
 
     @Test
+    void the_expiry_of_caffeines_spec_reaches_shared_values_without_a_warning() {
+        application("", "concord.cache.preset=shared spring.cache.caffeine.spec=expireAfterWrite=1h")
+                .run(context -> {
+                    books(context).put(1, "Dune");
+
+                    store.advance(Duration.ofMinutes(61));
+
+                    assertThat(books(context).get(1)).isNull();
+                    assertThat(log).noneMatch(line -> line.contains("no effect"));
+                });
+    }
+
+    @Test
+    void a_second_application_with_the_local_preset_keeps_the_limit_of_a_shared_cache() {
+        var shared = "concord.cache.preset=local concord.cache.caches.books.values=shared";
+        application("", shared + " concord.cache.caches.books.max-entries=500")
+                .run(context -> books(context).put(1, "Dune"));
+
+        application("", shared).run(context -> books(context).put(2, "Emma"));
+
+        assertThat(log)
+                .filteredOn(line -> line.contains("remove-limit"))
+                .singleElement()
+                .asString()
+                .contains("keeps a max-entries of 500");
+    }
+
+    @Test
     void a_time_to_idle_beside_a_time_to_live_is_refused() {
         application("", "concord.cache.defaults.time-to-live=1h concord.cache.defaults.time-to-idle=1m")
                 .run(context -> assertThat(context).getFailure().rootCause().hasMessageContaining("not both"));
@@ -121,7 +149,8 @@ class SettingsReachTest {
         "'', spring.jpa.properties.concord.client.values=local, jpa.properties.concord.client.values",
         "'', spring.cache.redis.time-to-live=1h, redis.time-to-live",
         "'', concord.cache.preset=shared spring.cache.redis.time-to-live=1h spring.cache.redis.key-prefix=a, redis.key-prefix",
-        "'', concord.cache.preset=shared spring.cache.caffeine.spec=maximumSize=500, spring.cache.caffeine.spec",
+        "'', concord.cache.preset=shared spring.cache.caffeine.spec=maximumSize=500, the size of spring.cache.caffeine.spec",
+        "'', concord.cache.preset=shared concord.cache.defaults.evictable=false spring.cache.caffeine.spec=expireAfterWrite=1h, the expiry of spring.cache.caffeine.spec",
         "'', concord.cache.caches.pages.preset=local spring.cache.caffeine.spec=weakKeys, weakKeys in spring.cache.caffeine.spec",
         "'', concord.cache.defaults.time-to-live=1h concord.client.caches.books.time-to-live=1m, time-to-idle",
         "'', concord.cache.defaults.time-to-idle=1h concord.client.near-cache=validated, near-cache"

@@ -162,10 +162,25 @@ abstract class SharedContract {
         assertThat(source.loads).hasValue(1);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"preset=shared", "preset=none evictable=false", "preset=none evictable=false max-size=1MB"})
+    final void a_second_application_keeps_a_limit_and_logs_the_command_that_removes_it(String settings) {
+        start("evictable=false", "max-entries=1").put("alice", "tea");
+        var second = start(settings.split(" "));
+
+        assertThatThrownBy(() -> second.put("bob", "coffee")).hasMessageContaining("full");
+
+        assertThat(warnings.about(CACHE))
+                .filteredOn(line -> line.contains("remove-limit"))
+                .singleElement()
+                .asString()
+                .endsWith("run: concord namespace remove-limit carts max-entries");
+    }
+
     @Test
-    final void a_limit_ends_when_the_application_no_longer_sets_it() {
-        start("preset=none", "evictable=false", "max-entries=1").put("alice", "tea");
-        var cache = start("preset=none", "evictable=false");
+    final void a_limit_ends_when_an_application_sets_it_to_zero() {
+        start("evictable=false", "max-entries=1").put("alice", "tea");
+        var cache = start("max-entries=0");
 
         cache.put("bob", "coffee");
 
