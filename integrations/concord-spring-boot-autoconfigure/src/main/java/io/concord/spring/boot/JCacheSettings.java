@@ -80,7 +80,7 @@ final class JCacheSettings implements BeanPostProcessor, PriorityOrdered, SmartI
 
     private void warnOfOldCache() {
         var old = new OldCache(environment);
-        boolean isAdopted = hasPreset();
+        boolean isAdopted = hasSetting("preset", "local|shared");
         var adopted = isAdopted ? old.origin.replaceAll("[.-]", "") : "";
         warn(
                 Stream.of("redis", "caffeine")
@@ -89,15 +89,19 @@ final class JCacheSettings implements BeanPostProcessor, PriorityOrdered, SmartI
                 "Concord is the cache manager; use concord.cache");
         if (isAdopted) {
             old.warnOfIgnoredOptions();
+            if (old.hasSize() && !hasSetting("preset|values", "local")) {
+                warn(Stream.of("the size of " + old.origin), "only local values adopt it; use max-entries");
+            }
         }
         if (beans instanceof ConfigurableListableBeanFactory all) {
             OldCache.warnOfBeans(all);
         }
     }
 
-    private boolean hasPreset() {
+    /** Both arguments are regular expressions. */
+    private boolean hasSetting(String name, String value) {
         return StarterSettings.in(environment).entrySet().stream()
-                .anyMatch(setting -> setting.toString().matches("(?i).*[.]preset=\\s*(local|shared)\\s*"));
+                .anyMatch(setting -> setting.toString().matches("(?i).*[.](" + name + ")=\\s*(" + value + ")\\s*"));
     }
 
     private void warnWithoutSpringManager() {

@@ -93,6 +93,10 @@ final class OldCache {
         settings.forEach((name, value) -> ofClient.put(FrameworkSettings.FROM_OLD_CACHE + name, origin + " " + value));
     }
 
+    boolean hasSize() {
+        return settings.containsKey("max-entries");
+    }
+
     void warnOfIgnoredOptions() {
         ignoredOptions.forEach(option -> LOG.log(
                 System.Logger.Level.WARNING,

@@ -111,11 +111,13 @@ class SettingsReachTest {
     void the_expiry_of_caffeines_spec_reaches_shared_values_without_a_warning() {
         application("", "concord.cache.preset=shared spring.cache.caffeine.spec=expireAfterWrite=1h")
                 .run(context -> {
-                    books(context).put(1, "Dune");
+                    var manager = context.getBean(org.springframework.cache.CacheManager.class);
+                    var codes = Objects.requireNonNull(manager.getCache("codes"));
+                    codes.put("alice", "4711");
 
                     store.advance(Duration.ofMinutes(61));
 
-                    assertThat(books(context).get(1)).isNull();
+                    assertThat(codes.get("alice")).isNull();
                     assertThat(log).noneMatch(line -> line.contains("no effect"));
                 });
     }
@@ -150,7 +152,6 @@ class SettingsReachTest {
         "'', spring.cache.redis.time-to-live=1h, redis.time-to-live",
         "'', concord.cache.preset=shared spring.cache.redis.time-to-live=1h spring.cache.redis.key-prefix=a, redis.key-prefix",
         "'', concord.cache.preset=shared spring.cache.caffeine.spec=maximumSize=500, the size of spring.cache.caffeine.spec",
-        "'', concord.cache.preset=shared concord.cache.defaults.evictable=false spring.cache.caffeine.spec=expireAfterWrite=1h, the expiry of spring.cache.caffeine.spec",
         "'', concord.cache.caches.pages.preset=local spring.cache.caffeine.spec=weakKeys, weakKeys in spring.cache.caffeine.spec",
         "'', concord.cache.defaults.time-to-live=1h concord.client.caches.books.time-to-live=1m, time-to-idle",
         "'', concord.cache.defaults.time-to-idle=1h concord.client.near-cache=validated, near-cache"

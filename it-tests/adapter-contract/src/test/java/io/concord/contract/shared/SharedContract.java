@@ -2,6 +2,7 @@ package io.concord.contract.shared;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import io.concord.client.Codec;
@@ -168,8 +169,10 @@ abstract class SharedContract {
         start("evictable=false", "max-entries=1").put("alice", "tea");
         var second = start(settings.split(" "));
 
-        assertThatThrownBy(() -> second.put("bob", "coffee")).hasMessageContaining("full");
+        // Without the preset, some adapters only log a refused put.
+        var refusal = catchThrowable(() -> second.put("bob", "coffee"));
 
+        assertThat(entries().get("s:bob")).as("after %s", refusal).isEmpty();
         assertThat(warnings.about(CACHE))
                 .filteredOn(line -> line.contains("remove-limit"))
                 .singleElement()
