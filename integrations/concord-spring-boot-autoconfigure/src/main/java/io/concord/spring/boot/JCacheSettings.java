@@ -80,8 +80,7 @@ final class JCacheSettings implements BeanPostProcessor, PriorityOrdered, SmartI
 
     private void warnOfOldCache() {
         var old = new OldCache(environment);
-        boolean isAdopted = hasSetting("preset", "local|shared")
-                && (!old.origin.equals(OldCache.CAFFEINE_SPEC) || hasSetting("preset|values", "local"));
+        boolean isAdopted = hasSetting("preset", "local|shared");
         var adopted = isAdopted ? old.origin.replaceAll("[.-]", "") : "";
         warn(
                 Stream.of("redis", "caffeine")
@@ -90,6 +89,9 @@ final class JCacheSettings implements BeanPostProcessor, PriorityOrdered, SmartI
                 "Concord is the cache manager; use concord.cache");
         if (isAdopted) {
             old.warnOfIgnoredOptions();
+            if (old.hasSize() && !hasSetting("preset|values", "local")) {
+                warn(Stream.of("the size of " + old.origin), "only local values adopt it; use max-entries");
+            }
         }
         if (beans instanceof ConfigurableListableBeanFactory all) {
             OldCache.warnOfBeans(all);
