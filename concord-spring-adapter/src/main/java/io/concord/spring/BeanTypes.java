@@ -1,6 +1,6 @@
 package io.concord.spring;
 
-import io.concord.cache.internal.EngineManager;
+import io.concord.cache.adapter.EngineManager;
 import java.lang.System.Logger.Level;
 import java.lang.reflect.Proxy;
 import java.lang.reflect.Type;

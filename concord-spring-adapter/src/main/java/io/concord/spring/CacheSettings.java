@@ -1,7 +1,7 @@
 package io.concord.spring;
 
-import io.concord.cache.internal.EngineManager;
-import io.concord.cache.internal.FrameworkSettings;
+import io.concord.cache.adapter.EngineManager;
+import io.concord.cache.adapter.FrameworkSettings;
 import io.concord.jcache.api.ConcordCache;
 import io.concord.jcache.api.ConcordCaches;
 import io.concord.jcache.api.Eviction;

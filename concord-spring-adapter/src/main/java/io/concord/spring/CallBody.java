@@ -1,6 +1,6 @@
 package io.concord.spring;
 
-import io.concord.cache.internal.LoadingThreads;
+import io.concord.cache.adapter.LoadingThreads;
 import io.concord.jcache.api.DataAge;
 import io.concord.jcache.api.Outage;
 import java.util.OptionalLong;

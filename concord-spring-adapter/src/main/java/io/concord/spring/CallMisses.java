@@ -1,6 +1,6 @@
 package io.concord.spring;
 
-import io.concord.cache.internal.LoadingThreads;
+import io.concord.cache.adapter.LoadingThreads;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;

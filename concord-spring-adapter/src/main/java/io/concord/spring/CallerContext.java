@@ -1,6 +1,6 @@
 package io.concord.spring;
 
-import io.concord.cache.internal.SkippedOperations;
+import io.concord.cache.adapter.SkippedOperations;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -1,6 +1,6 @@
 package io.concord.spring;
 
-import io.concord.cache.internal.EngineManager;
+import io.concord.cache.adapter.EngineManager;
 import io.concord.jcache.ConcordCachingProvider;
 import io.concord.jcache.api.ConcordCache;
 import io.concord.jcache.api.ConcordCaches;

@@ -2,6 +2,9 @@ package io.concord.spring;
 
 import io.concord.jcache.api.CacheTransaction.Outcome;
 import io.concord.spring.Writes.Write;
+import io.concord.spring.internal.transaction.CallTransaction;
+import io.concord.spring.internal.transaction.DatabaseWork;
+import io.concord.spring.internal.transaction.Transactions;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;

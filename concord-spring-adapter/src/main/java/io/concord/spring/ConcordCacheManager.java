@@ -1,7 +1,7 @@
 package io.concord.spring;
 
-import io.concord.cache.internal.DirectCache;
-import io.concord.cache.internal.EngineManager;
+import io.concord.cache.adapter.DirectCache;
+import io.concord.cache.adapter.EngineManager;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CacheTransaction.Outcome;
 import io.concord.jcache.api.CachedResults;
@@ -10,6 +10,11 @@ import io.concord.jcache.api.ConcordCaches;
 import io.concord.jcache.api.Outage;
 import io.concord.spi.Suspendable;
 import io.concord.spring.internal.ManagerBeans;
+import io.concord.spring.internal.transaction.CallTransaction;
+import io.concord.spring.internal.transaction.DatabaseWork;
+import io.concord.spring.internal.transaction.ObservedWait;
+import io.concord.spring.internal.transaction.Stages;
+import io.concord.spring.internal.transaction.Transactions;
 import java.net.URI;
 import java.util.Collection;
 import java.util.List;

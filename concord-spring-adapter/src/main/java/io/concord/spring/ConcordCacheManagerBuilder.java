@@ -3,6 +3,7 @@ package io.concord.spring;
 import io.concord.jcache.api.CachePatterns;
 import io.concord.jcache.api.InvalidSettingsException;
 import io.concord.jcache.api.Values;
+import io.concord.spring.internal.transaction.ObservedWait;
 import io.micrometer.observation.ObservationRegistry;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

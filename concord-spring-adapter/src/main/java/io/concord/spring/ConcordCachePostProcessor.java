@@ -2,6 +2,7 @@ package io.concord.spring;
 
 import io.concord.jcache.api.ConcordCaches;
 import io.concord.spring.internal.ManagerBeans;
+import io.concord.spring.internal.transaction.DatabaseWork;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;

@@ -1,11 +1,12 @@
 package io.concord.spring;
 
-import io.concord.cache.internal.DirectCalls;
-import io.concord.cache.internal.EngineCache;
-import io.concord.cache.internal.LoadingThreads;
+import io.concord.cache.adapter.DirectCalls;
+import io.concord.cache.adapter.EngineCache;
+import io.concord.cache.adapter.LoadingThreads;
 import io.concord.jcache.api.ConcordCache;
 import io.concord.jcache.api.EffectiveSetting;
 import io.concord.spi.Failures;
+import io.concord.spring.internal.transaction.Stages;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;

@@ -1,5 +1,6 @@
 package io.concord.spring;
 
+import io.concord.spring.internal.transaction.ApplicationCallbacks;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.support.TransactionSynchronization;

@@ -1,8 +1,9 @@
 package io.concord.spring;
 
-import io.concord.cache.internal.LoadingThreads;
+import io.concord.cache.adapter.LoadingThreads;
 import io.concord.spring.DatabaseFollower.Basis;
 import io.concord.spring.DatabaseFollower.Load;
+import io.concord.spring.internal.transaction.DatabaseWork;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;

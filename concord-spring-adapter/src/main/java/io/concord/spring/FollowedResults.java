@@ -2,9 +2,9 @@ package io.concord.spring;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import io.concord.cache.internal.EngineCache;
-import io.concord.cache.internal.ForwardingCache;
-import io.concord.cache.internal.LocalHits;
+import io.concord.cache.adapter.EngineCache;
+import io.concord.cache.adapter.ForwardingCache;
+import io.concord.cache.adapter.LocalHits;
 import io.concord.jcache.api.CachedResults;
 import io.concord.jcache.api.CallContext;
 import io.concord.spring.DatabaseFollower.Basis;

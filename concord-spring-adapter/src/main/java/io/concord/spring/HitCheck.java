@@ -3,6 +3,7 @@ package io.concord.spring;
 import io.concord.jcache.api.CacheTransaction.Outcome;
 import io.concord.jcache.api.CallContext;
 import io.concord.jcache.api.HitVerifier;
+import io.concord.spring.internal.transaction.DatabaseWork;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;

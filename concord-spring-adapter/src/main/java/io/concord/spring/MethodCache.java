@@ -1,9 +1,9 @@
 package io.concord.spring;
 
-import io.concord.cache.internal.DatabaseSession;
-import io.concord.cache.internal.EngineCache;
-import io.concord.cache.internal.EngineManager;
-import io.concord.cache.internal.FailurePolicy;
+import io.concord.cache.adapter.DatabaseSession;
+import io.concord.cache.adapter.EngineCache;
+import io.concord.cache.adapter.EngineManager;
+import io.concord.cache.adapter.FailurePolicy;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CacheTransaction.Outcome;
 import io.concord.jcache.api.CachedResults;
@@ -12,6 +12,9 @@ import io.concord.jcache.api.ConcordCache;
 import io.concord.jcache.api.DerivedValue;
 import io.concord.jcache.api.HitVerifier;
 import io.concord.jcache.api.Outage;
+import io.concord.spring.internal.transaction.AfterEnd;
+import io.concord.spring.internal.transaction.DatabaseWork;
+import io.concord.spring.internal.transaction.ObservedWait;
 import java.lang.System.Logger.Level;
 import java.lang.reflect.Type;
 import java.util.ArrayList;

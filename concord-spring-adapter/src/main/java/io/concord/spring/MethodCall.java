@@ -1,10 +1,13 @@
 package io.concord.spring;
 
-import io.concord.cache.internal.DatabaseSession;
-import io.concord.cache.internal.LoadingThreads;
-import io.concord.cache.internal.Refresh;
+import io.concord.cache.adapter.DatabaseSession;
+import io.concord.cache.adapter.LoadingThreads;
+import io.concord.cache.adapter.Refresh;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CallContext;
+import io.concord.spring.internal.transaction.DatabaseWork;
+import io.concord.spring.internal.transaction.ObservedWait;
+import io.concord.spring.internal.transaction.Stages;
 import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.Method;
 import java.lang.reflect.Type;

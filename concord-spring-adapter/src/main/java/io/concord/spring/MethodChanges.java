@@ -1,7 +1,8 @@
 package io.concord.spring;
 
-import io.concord.cache.internal.ChangedCaches;
+import io.concord.cache.adapter.ChangedCaches;
 import io.concord.jcache.api.CacheTransaction;
+import io.concord.spring.internal.transaction.Stages;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;

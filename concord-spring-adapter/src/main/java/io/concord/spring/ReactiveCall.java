@@ -1,8 +1,10 @@
 package io.concord.spring;
 
-import io.concord.cache.internal.LoadingThreads;
+import io.concord.cache.adapter.LoadingThreads;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.DataAge;
+import io.concord.spring.internal.transaction.DatabaseWork;
+import io.concord.spring.internal.transaction.ReactiveTransactions;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;

@@ -1,6 +1,6 @@
 package io.concord.spring;
 
-import io.concord.cache.internal.DirectCalls;
+import io.concord.cache.adapter.DirectCalls;
 import io.concord.jcache.api.CachedResults;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;

@@ -2,11 +2,11 @@ package io.concord.spring;
 
 import static java.util.Objects.requireNonNull;
 
-import io.concord.cache.internal.DirectCache;
-import io.concord.cache.internal.DirectCalls;
-import io.concord.cache.internal.EngineCache;
-import io.concord.cache.internal.LoadingThreads;
-import io.concord.cache.internal.LocalHits;
+import io.concord.cache.adapter.DirectCache;
+import io.concord.cache.adapter.DirectCalls;
+import io.concord.cache.adapter.EngineCache;
+import io.concord.cache.adapter.LoadingThreads;
+import io.concord.cache.adapter.LocalHits;
 import io.concord.jcache.api.CallContext;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;

@@ -1,6 +1,7 @@
 package io.concord.spring;
 
 import io.concord.spi.Failures;
+import io.concord.spring.internal.transaction.Stages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

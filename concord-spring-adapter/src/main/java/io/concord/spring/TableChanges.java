@@ -1,10 +1,12 @@
 package io.concord.spring;
 
-import static io.concord.spring.Stages.join;
+import static io.concord.spring.internal.transaction.Stages.join;
 
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CallContext;
 import io.concord.jcache.api.LocalState;
+import io.concord.spring.internal.transaction.CommitListeners;
+import io.concord.spring.internal.transaction.DatabaseWork;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.OptionalLong;

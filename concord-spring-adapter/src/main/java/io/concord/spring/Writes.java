@@ -1,12 +1,19 @@
 package io.concord.spring;
 
-import io.concord.cache.internal.DirectCalls;
-import io.concord.cache.internal.DirectPut;
-import io.concord.cache.internal.EngineCache;
+import io.concord.cache.adapter.DirectCalls;
+import io.concord.cache.adapter.DirectPut;
+import io.concord.cache.adapter.EngineCache;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CallContext;
 import io.concord.jcache.api.Outage;
 import io.concord.jcache.api.RefusedException;
+import io.concord.spring.internal.transaction.AfterEnd;
+import io.concord.spring.internal.transaction.CallTransaction;
+import io.concord.spring.internal.transaction.CommitListeners;
+import io.concord.spring.internal.transaction.DatabaseWork;
+import io.concord.spring.internal.transaction.ObservedWait;
+import io.concord.spring.internal.transaction.Stages;
+import io.concord.spring.internal.transaction.Transactions;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;

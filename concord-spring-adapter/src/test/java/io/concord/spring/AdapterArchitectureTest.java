@@ -23,7 +23,7 @@ class AdapterArchitectureTest {
     void the_adapter_depends_only_on_spring_and_the_public_api_of_the_client() {
         classes()
                 .that()
-                .resideInAPackage("io.concord.spring")
+                .resideInAnyPackage("io.concord.spring", "io.concord.spring.internal.transaction")
                 .should()
                 .onlyDependOnClassesThat()
                 .resideInAnyPackage(
@@ -39,11 +39,11 @@ class AdapterArchitectureTest {
                         "io.micrometer.observation",
                         "kotlin..",
                         "kotlinx.coroutines..",
-                        "io.concord.cache.internal",
+                        "io.concord.cache.adapter",
                         "io.concord.jcache",
                         "io.concord.jcache.api",
                         "io.concord.spi",
-                        "io.concord.spring.internal",
+                        "io.concord.spring.internal..",
                         "io.concord.spring")
                 .check(ADAPTER);
     }
@@ -54,7 +54,7 @@ class AdapterArchitectureTest {
         slices().assignedFrom(new SliceAssignment() {
                     @Override
                     public SliceIdentifier getIdentifierOf(JavaClass type) {
-                        return type.getPackageName().equals("io.concord.spring")
+                        return type.getPackageName().matches("io.concord.spring(.internal.transaction)?")
                                 ? SliceIdentifier.of(type.getName().replaceAll("Builder|\\$.*", ""))
                                 : SliceIdentifier.ignore();
                     }
@@ -73,7 +73,7 @@ class AdapterArchitectureTest {
     void the_adapter_uses_neither_http_nor_spring_boot() {
         noClasses()
                 .that()
-                .resideInAPackage("io.concord.spring")
+                .resideInAnyPackage("io.concord.spring", "io.concord.spring.internal.transaction")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("java.net.http..", "org.springframework.boot..")

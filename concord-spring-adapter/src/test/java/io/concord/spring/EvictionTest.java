@@ -216,7 +216,7 @@ class EvictionTest {
             connection.write(limit).toCompletableFuture().join();
             return connection;
         });
-        try (var log = new LogLines(Class.forName("io.concord.cache.operation.OpeningRequest"))) {
+        try (var log = new LogLines("io.concord.cache.operation.OpeningRequest")) {
             var books = cache("books", TEN.withMaxEntries(1000));
             fill(books);
             entries(books).reopenAsync();

@@ -4,7 +4,7 @@ import static io.concord.spring.LocalInstances.LOCAL;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.concord.cache.internal.Availability;
+import io.concord.cache.adapter.Availability;
 import io.concord.jcache.api.Outage;
 import io.concord.jcache.api.UnavailableException;
 import io.concord.jcache.api.Values;

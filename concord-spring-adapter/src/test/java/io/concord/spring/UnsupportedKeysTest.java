@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
-import io.concord.cache.internal.SkippedOperations;
+import io.concord.cache.adapter.SkippedOperations;
 import io.concord.embedded.ConcordTest;
 import io.concord.jcache.api.UnsupportedKeyException;
 import java.time.Duration;

@@ -3,7 +3,7 @@ package io.concord.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.concord.cache.operation.Exceptions;
+import io.concord.cache.cluster.Exceptions;
 import io.concord.cli.dev.cluster.LocalCluster;
 import io.concord.cli.dev.cluster.ServerCertificates;
 import io.concord.cli.dev.keys.TokenGroup;

@@ -2,7 +2,7 @@ package io.concord.it;
 
 import static org.awaitility.Awaitility.await;
 
-import io.concord.cache.operation.Exceptions;
+import io.concord.cache.cluster.Exceptions;
 import io.concord.cli.dev.keys.TokenGroup;
 import io.concord.core.model.EntryName;
 import io.concord.core.model.Expiry;

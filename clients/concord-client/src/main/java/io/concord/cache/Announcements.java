@@ -1,9 +1,9 @@
 package io.concord.cache;
 
-import io.concord.cache.store.Relay;
-import io.concord.cache.store.Relay.Announcement;
-import io.concord.cache.store.Relay.PlannedEviction;
-import io.concord.cache.store.Stages;
+import io.concord.cache.backend.Relay;
+import io.concord.cache.backend.Relay.Announcement;
+import io.concord.cache.backend.Relay.PlannedEviction;
+import io.concord.cache.backend.Stages;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

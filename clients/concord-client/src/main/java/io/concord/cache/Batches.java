@@ -1,9 +1,9 @@
 package io.concord.cache;
 
-import io.concord.cache.store.Backend;
-import io.concord.cache.store.Relay;
-import io.concord.cache.store.Scope;
-import io.concord.cache.store.Stages;
+import io.concord.cache.backend.Backend;
+import io.concord.cache.backend.Relay;
+import io.concord.cache.backend.Scope;
+import io.concord.cache.backend.Stages;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.concord.cache;
 
-import io.concord.cache.store.Caller;
+import io.concord.cache.backend.Caller;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;

@@ -1,11 +1,11 @@
 package io.concord.cache;
 
-import io.concord.cache.internal.Availability;
-import io.concord.cache.store.Backend.Held;
-import io.concord.cache.store.Backend.Put;
-import io.concord.cache.store.Relay;
-import io.concord.cache.store.Scope;
-import io.concord.cache.store.Stages;
+import io.concord.cache.adapter.Availability;
+import io.concord.cache.backend.Backend.Held;
+import io.concord.cache.backend.Backend.Put;
+import io.concord.cache.backend.Relay;
+import io.concord.cache.backend.Scope;
+import io.concord.cache.backend.Stages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -1,23 +1,23 @@
 package io.concord.cache;
 
-import io.concord.cache.internal.Availability;
-import io.concord.cache.internal.EngineCache;
+import io.concord.cache.adapter.Availability;
+import io.concord.cache.adapter.EngineCache;
+import io.concord.cache.backend.Backend.EntrySlot;
+import io.concord.cache.backend.Caller;
+import io.concord.cache.backend.Retention;
+import io.concord.cache.cluster.CacheEntries;
+import io.concord.cache.cluster.ClusterBackend;
+import io.concord.cache.cluster.Integration;
+import io.concord.cache.cluster.NearReads;
 import io.concord.cache.local.LocalBackend;
 import io.concord.cache.local.LocalConnection;
 import io.concord.cache.local.LocalSearch;
 import io.concord.cache.local.Subscription;
-import io.concord.cache.operation.CacheEntries;
-import io.concord.cache.operation.ClusterBackend;
-import io.concord.cache.operation.Integration;
-import io.concord.cache.operation.NearReads;
 import io.concord.cache.setup.ExpiryRules;
 import io.concord.cache.setup.SetupResolver;
 import io.concord.cache.shared.SharedSlot;
 import io.concord.cache.shared.SharedValues;
 import io.concord.cache.statistics.Reporter;
-import io.concord.cache.store.Backend.EntrySlot;
-import io.concord.cache.store.Caller;
-import io.concord.cache.store.Retention;
 import io.concord.core.model.Key;
 import io.concord.core.protocol.client.InstanceReport;
 import io.concord.jcache.api.ConcordCache;
@@ -152,7 +152,7 @@ public final class CacheEngine {
                 cluster, subscription(), settings.ofLocalValues(), times, mode.onUnavailable() == OnUnavailable.STALE);
     }
 
-    /** See {@link io.concord.cache.internal.EngineManager#openLocal}. */
+    /** See {@link io.concord.cache.adapter.EngineManager#openLocal}. */
     public synchronized void addBuilder(SettingLayer ofBuilder) {
         settings.addBuilder(ofBuilder);
         var setup = settings.ofLocalValues();

@@ -1,14 +1,14 @@
 package io.concord.cache;
 
-import io.concord.cache.internal.Availability;
-import io.concord.cache.store.Backend;
-import io.concord.cache.store.Backend.EntrySlot;
-import io.concord.cache.store.Backend.FillResult;
-import io.concord.cache.store.Backend.LoadOwner;
-import io.concord.cache.store.Backend.ReadResult;
-import io.concord.cache.store.OwnWrites;
-import io.concord.cache.store.Scope;
-import io.concord.cache.store.Stages;
+import io.concord.cache.adapter.Availability;
+import io.concord.cache.backend.Backend;
+import io.concord.cache.backend.Backend.EntrySlot;
+import io.concord.cache.backend.Backend.FillResult;
+import io.concord.cache.backend.Backend.LoadOwner;
+import io.concord.cache.backend.Backend.ReadResult;
+import io.concord.cache.backend.OwnWrites;
+import io.concord.cache.backend.Scope;
+import io.concord.cache.backend.Stages;
 import io.concord.jcache.api.ResultPolicy;
 import io.concord.spi.Failures;
 import java.util.EnumSet;

@@ -1,14 +1,14 @@
 package io.concord.cache;
 
 import io.concord.cache.CacheChange.AfterRollback;
-import io.concord.cache.internal.ChangedCaches;
-import io.concord.cache.store.Backend.EntrySlot;
-import io.concord.cache.store.Backend.Held;
-import io.concord.cache.store.PrivateChanges;
-import io.concord.cache.store.Relay;
-import io.concord.cache.store.Retention;
-import io.concord.cache.store.Scope;
-import io.concord.cache.store.Stages;
+import io.concord.cache.adapter.ChangedCaches;
+import io.concord.cache.backend.Backend.EntrySlot;
+import io.concord.cache.backend.Backend.Held;
+import io.concord.cache.backend.PrivateChanges;
+import io.concord.cache.backend.Relay;
+import io.concord.cache.backend.Retention;
+import io.concord.cache.backend.Scope;
+import io.concord.cache.backend.Stages;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CacheTransaction.Outcome;
 import io.concord.jcache.api.ResultPolicy;

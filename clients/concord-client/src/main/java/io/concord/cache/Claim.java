@@ -1,10 +1,10 @@
 package io.concord.cache;
 
-import io.concord.cache.store.Backend.EntrySlot;
-import io.concord.cache.store.Backend.FillResult;
-import io.concord.cache.store.Backend.LoadOwner;
-import io.concord.cache.store.Backend.ReadResult;
-import io.concord.cache.store.Stages;
+import io.concord.cache.backend.Backend.EntrySlot;
+import io.concord.cache.backend.Backend.FillResult;
+import io.concord.cache.backend.Backend.LoadOwner;
+import io.concord.cache.backend.Backend.ReadResult;
+import io.concord.cache.backend.Stages;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ThreadLocalRandom;

@@ -1,6 +1,6 @@
 package io.concord.cache;
 
-import io.concord.cache.store.Stages;
+import io.concord.cache.backend.Stages;
 import io.concord.jcache.api.Outage;
 import java.util.Collection;
 import java.util.List;
@@ -31,7 +31,7 @@ record CommitWait(CompletionStage<?> arrived, @Nullable CacheState strictest) {
         return arrived.handle((done, failure) -> true);
     }
 
-    /** See {@link io.concord.cache.internal.ChangedCaches#whenCommittable()}. */
+    /** See {@link io.concord.cache.adapter.ChangedCaches#whenCommittable()}. */
     CompletionStage<?> whenCommittable() {
         if (strictest == null) {
             return Stages.DONE;

@@ -1,9 +1,9 @@
 package io.concord.cache;
 
-import io.concord.cache.internal.Availability;
-import io.concord.cache.store.Relay;
-import io.concord.cache.store.Scope;
-import io.concord.cache.store.Stages;
+import io.concord.cache.adapter.Availability;
+import io.concord.cache.backend.Relay;
+import io.concord.cache.backend.Scope;
+import io.concord.cache.backend.Stages;
 import io.concord.jcache.api.Outage;
 import io.concord.spi.Failures;
 import java.util.ArrayList;

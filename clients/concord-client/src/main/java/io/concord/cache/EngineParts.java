@@ -1,8 +1,8 @@
 package io.concord.cache;
 
-import io.concord.cache.internal.EngineCache;
+import io.concord.cache.adapter.EngineCache;
+import io.concord.cache.cluster.ClusterBackend;
 import io.concord.cache.local.LocalBackend;
-import io.concord.cache.operation.ClusterBackend;
 import io.concord.jcache.api.ResultPolicy;
 import org.jspecify.annotations.Nullable;
 

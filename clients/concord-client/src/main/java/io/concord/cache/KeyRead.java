@@ -2,9 +2,9 @@ package io.concord.cache;
 
 import io.concord.cache.RunningLoads.Load;
 import io.concord.cache.RunningLoads.Loaded;
-import io.concord.cache.store.Backend;
-import io.concord.cache.store.Backend.EntrySlot;
-import io.concord.cache.store.Backend.LoadOwner;
+import io.concord.cache.backend.Backend;
+import io.concord.cache.backend.Backend.EntrySlot;
+import io.concord.cache.backend.Backend.LoadOwner;
 import io.concord.jcache.api.UnavailableException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

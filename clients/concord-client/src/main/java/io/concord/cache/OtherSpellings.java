@@ -1,10 +1,10 @@
 package io.concord.cache;
 
-import io.concord.cache.operation.ClusterBackend;
-import io.concord.cache.operation.OpeningRequest;
-import io.concord.cache.operation.WriteResult;
-import io.concord.cache.store.Retention;
-import io.concord.cache.store.Scope;
+import io.concord.cache.backend.Retention;
+import io.concord.cache.backend.Scope;
+import io.concord.cache.cluster.ClusterBackend;
+import io.concord.cache.cluster.OpeningRequest;
+import io.concord.cache.cluster.WriteResult;
 import io.concord.core.model.Key;
 import io.concord.core.model.Precondition;
 import io.concord.core.protocol.ErrorCode;

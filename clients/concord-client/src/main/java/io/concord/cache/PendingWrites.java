@@ -1,7 +1,7 @@
 package io.concord.cache;
 
-import io.concord.cache.store.Scope;
-import io.concord.cache.store.Stages;
+import io.concord.cache.backend.Scope;
+import io.concord.cache.backend.Stages;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

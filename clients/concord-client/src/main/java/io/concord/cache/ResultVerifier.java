@@ -1,8 +1,8 @@
 package io.concord.cache;
 
+import io.concord.cache.backend.Backend.EntrySlot;
+import io.concord.cache.backend.Scope;
 import io.concord.cache.objects.ValueDigest;
-import io.concord.cache.store.Backend.EntrySlot;
-import io.concord.cache.store.Scope;
 import io.concord.core.protocol.client.CacheCounts.Count;
 import io.concord.core.protocol.readable.ReadableKey;
 import io.concord.jcache.api.CachedResults;

@@ -1,8 +1,8 @@
 package io.concord.cache;
 
-import io.concord.cache.store.Backend;
-import io.concord.cache.store.Backend.EntrySlot;
-import io.concord.cache.store.Scope;
+import io.concord.cache.backend.Backend;
+import io.concord.cache.backend.Backend.EntrySlot;
+import io.concord.cache.backend.Scope;
 import io.concord.jcache.codec.ScalarKeys;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;

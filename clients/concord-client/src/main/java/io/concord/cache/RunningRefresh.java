@@ -1,9 +1,9 @@
 package io.concord.cache;
 
-import io.concord.cache.internal.EngineCache;
-import io.concord.cache.internal.Refresh;
-import io.concord.cache.store.RefreshClaim;
-import io.concord.cache.store.Stages;
+import io.concord.cache.adapter.EngineCache;
+import io.concord.cache.adapter.Refresh;
+import io.concord.cache.backend.RefreshClaim;
+import io.concord.cache.backend.Stages;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;

@@ -1,7 +1,7 @@
 package io.concord.cache;
 
-import io.concord.cache.internal.DatabaseSession;
-import io.concord.cache.store.Backend.EntrySlot;
+import io.concord.cache.adapter.DatabaseSession;
+import io.concord.cache.backend.Backend.EntrySlot;
 import io.concord.jcache.api.CacheTransaction;
 import org.jspecify.annotations.Nullable;
 

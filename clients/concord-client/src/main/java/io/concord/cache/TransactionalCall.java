@@ -1,17 +1,17 @@
 package io.concord.cache;
 
 import io.concord.cache.CacheChange.AfterRollback;
-import io.concord.cache.internal.DatabaseSession;
-import io.concord.cache.store.Backend.EntrySlot;
-import io.concord.cache.store.Backend.FillResult;
-import io.concord.cache.store.Backend.Held;
-import io.concord.cache.store.Backend.LoadOwner;
-import io.concord.cache.store.Backend.Put;
-import io.concord.cache.store.Backend.ReadResult;
-import io.concord.cache.store.PrivateChanges;
-import io.concord.cache.store.Retention;
-import io.concord.cache.store.Scope;
-import io.concord.cache.store.Stages;
+import io.concord.cache.adapter.DatabaseSession;
+import io.concord.cache.backend.Backend.EntrySlot;
+import io.concord.cache.backend.Backend.FillResult;
+import io.concord.cache.backend.Backend.Held;
+import io.concord.cache.backend.Backend.LoadOwner;
+import io.concord.cache.backend.Backend.Put;
+import io.concord.cache.backend.Backend.ReadResult;
+import io.concord.cache.backend.PrivateChanges;
+import io.concord.cache.backend.Retention;
+import io.concord.cache.backend.Scope;
+import io.concord.cache.backend.Stages;
 import io.concord.core.model.Key;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CacheTransaction.Outcome;
@@ -388,7 +388,7 @@ public record TransactionalCall(
         return hasOwnPut ? evicted.thenApply(found -> true) : evicted;
     }
 
-    /** See {@link io.concord.cache.internal.EngineCache#evictLoad}. */
+    /** See {@link io.concord.cache.adapter.EngineCache#evictLoad}. */
     CompletionStage<Boolean> evictLoad(EntrySlot slot) {
         return submit(CacheChange.evicting(cache, slot.scope(), null));
     }
@@ -433,7 +433,7 @@ public record TransactionalCall(
         record(transaction, change);
     }
 
-    /** See {@link io.concord.cache.internal.EngineCache#evictAtEnd}. */
+    /** See {@link io.concord.cache.adapter.EngineCache#evictAtEnd}. */
     void evictAtEnd(Scope scope) {
         var change = CacheChange.evicting(cache, scope, null);
         change.isSent = true;

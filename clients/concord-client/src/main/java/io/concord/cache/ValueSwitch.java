@@ -1,14 +1,14 @@
 package io.concord.cache;
 
-import io.concord.cache.internal.LocalEntries;
-import io.concord.cache.internal.LocalHits;
+import io.concord.cache.adapter.LocalEntries;
+import io.concord.cache.adapter.LocalHits;
+import io.concord.cache.backend.OwnWrites;
+import io.concord.cache.backend.RefreshClaim;
+import io.concord.cache.backend.ValueStore;
 import io.concord.cache.local.LocalBackend;
 import io.concord.cache.local.LocalValues;
 import io.concord.cache.local.MapAccess;
 import io.concord.cache.shared.SharedValues;
-import io.concord.cache.store.OwnWrites;
-import io.concord.cache.store.RefreshClaim;
-import io.concord.cache.store.ValueStore;
 import io.concord.jcache.api.LocalState;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

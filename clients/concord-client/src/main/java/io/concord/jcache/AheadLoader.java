@@ -1,6 +1,6 @@
 package io.concord.jcache;
 
-import io.concord.cache.store.CallerThread;
+import io.concord.cache.backend.CallerThread;
 import io.concord.jcache.operation.CacheWiring;
 import io.concord.jcache.operation.Call;
 import io.concord.jcache.operation.Preloads;

@@ -60,7 +60,7 @@ final class CacheDefinitions {
                 environment.cacheNames().stream().filter(name -> !CachePatterns.isPattern(name)));
     }
 
-    /** See {@link io.concord.cache.internal.EngineManager#declareForMethods}. */
+    /** See {@link io.concord.cache.adapter.EngineManager#declareForMethods}. */
     boolean declareForMethods(String name) {
         boolean isLocal = new SetupResolver(environment.sources(name), environment.near()).isLocal();
         if (isLocal) {

@@ -1,13 +1,13 @@
 package io.concord.jcache;
 
+import io.concord.cache.cluster.Arguments;
+import io.concord.cache.cluster.CacheEntries;
+import io.concord.cache.cluster.EntryStore;
+import io.concord.cache.cluster.NamespaceOpening;
+import io.concord.cache.cluster.NearReads;
 import io.concord.cache.near.Borrower;
 import io.concord.cache.near.NearCache;
 import io.concord.cache.near.NearLimits;
-import io.concord.cache.operation.Arguments;
-import io.concord.cache.operation.CacheEntries;
-import io.concord.cache.operation.EntryStore;
-import io.concord.cache.operation.NamespaceOpening;
-import io.concord.cache.operation.NearReads;
 import io.concord.cache.setup.CacheSetup;
 import io.concord.cache.setup.CacheSources;
 import io.concord.cache.setup.SetupResolver;

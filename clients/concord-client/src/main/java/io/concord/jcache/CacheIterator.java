@@ -1,6 +1,6 @@
 package io.concord.jcache;
 
-import io.concord.cache.operation.EntryStore;
+import io.concord.cache.cluster.EntryStore;
 import io.concord.core.model.Key;
 import io.concord.core.model.KeyRange;
 import io.concord.jcache.operation.PlainEntry;

@@ -2,9 +2,9 @@ package io.concord.jcache;
 
 import io.concord.cache.CacheEngine;
 import io.concord.cache.EngineParts;
-import io.concord.cache.internal.FrameworkSettings;
-import io.concord.cache.internal.PlainDirectCache;
-import io.concord.cache.operation.EntryState;
+import io.concord.cache.adapter.FrameworkSettings;
+import io.concord.cache.adapter.PlainDirectCache;
+import io.concord.cache.cluster.EntryState;
 import io.concord.cache.setup.SetupResolver;
 import io.concord.cache.statistics.Reporter;
 import io.concord.core.model.KeyRange;

@@ -1,19 +1,19 @@
 package io.concord.jcache;
 
 import io.concord.cache.EvictionRetries;
-import io.concord.cache.internal.Availability;
-import io.concord.cache.internal.DirectCache;
-import io.concord.cache.internal.EngineManager;
-import io.concord.cache.internal.FailurePolicy;
-import io.concord.cache.internal.PlainDirectCache;
+import io.concord.cache.adapter.Availability;
+import io.concord.cache.adapter.DirectCache;
+import io.concord.cache.adapter.EngineManager;
+import io.concord.cache.adapter.FailurePolicy;
+import io.concord.cache.adapter.PlainDirectCache;
+import io.concord.cache.backend.CallerThread;
+import io.concord.cache.cluster.BulkRemovals;
 import io.concord.cache.local.LocalConnection;
 import io.concord.cache.near.Borrower;
 import io.concord.cache.near.NearCache;
-import io.concord.cache.operation.BulkRemovals;
 import io.concord.cache.setup.CacheSources;
 import io.concord.cache.setup.SetupResolver;
 import io.concord.cache.statistics.Reporter;
-import io.concord.cache.store.CallerThread;
 import io.concord.core.model.EntryName;
 import io.concord.core.model.Key;
 import io.concord.core.model.Namespace;

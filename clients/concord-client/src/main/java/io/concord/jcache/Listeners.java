@@ -1,7 +1,7 @@
 package io.concord.jcache;
 
-import io.concord.cache.operation.NamespaceOpening;
-import io.concord.cache.store.CallerThread;
+import io.concord.cache.backend.CallerThread;
+import io.concord.cache.cluster.NamespaceOpening;
 import io.concord.jcache.event.CacheListeners;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;

@@ -1,6 +1,6 @@
 package io.concord.jcache;
 
-import io.concord.cache.operation.Exceptions;
+import io.concord.cache.cluster.Exceptions;
 import io.concord.cache.setup.CacheSources;
 import io.concord.cache.setup.SetupResolver;
 import io.concord.cache.statistics.Reporter;

@@ -1,6 +1,6 @@
 package io.concord.jcache;
 
-import io.concord.cache.operation.NearReads;
+import io.concord.cache.cluster.NearReads;
 import io.concord.cache.setup.SetupResolver;
 import io.concord.jcache.operation.CacheWiring;
 import java.util.concurrent.Executor;

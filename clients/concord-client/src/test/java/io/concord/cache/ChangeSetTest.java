@@ -2,8 +2,8 @@ package io.concord.cache;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.concord.cache.store.Backend.Put;
-import io.concord.cache.store.Retention;
+import io.concord.cache.backend.Backend.Put;
+import io.concord.cache.backend.Retention;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CacheTransaction.Outcome;
 import io.concord.jcache.api.CallContext;

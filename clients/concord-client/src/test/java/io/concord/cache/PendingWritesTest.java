@@ -2,7 +2,7 @@ package io.concord.cache;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.concord.cache.store.Scope;
+import io.concord.cache.backend.Scope;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;

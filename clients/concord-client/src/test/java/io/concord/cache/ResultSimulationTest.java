@@ -2,8 +2,8 @@ package io.concord.cache;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.concord.cache.internal.Availability;
-import io.concord.cache.store.Stages;
+import io.concord.cache.adapter.Availability;
+import io.concord.cache.backend.Stages;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CallContext;
 import io.concord.jcache.api.OnUnavailable;

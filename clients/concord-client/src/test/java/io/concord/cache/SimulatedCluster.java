@@ -1,9 +1,9 @@
 package io.concord.cache;
 
-import io.concord.cache.store.Backend;
-import io.concord.cache.store.Retention;
-import io.concord.cache.store.Scope;
-import io.concord.cache.store.Stages;
+import io.concord.cache.backend.Backend;
+import io.concord.cache.backend.Retention;
+import io.concord.cache.backend.Scope;
+import io.concord.cache.backend.Stages;
 import io.concord.core.model.Key;
 import io.concord.jcache.api.IndeterminateException;
 import io.concord.jcache.api.RefusedException;

@@ -1,8 +1,8 @@
 package io.concord.cache;
 
-import io.concord.cache.internal.Availability;
-import io.concord.cache.store.Scope;
-import io.concord.cache.store.Stages;
+import io.concord.cache.adapter.Availability;
+import io.concord.cache.backend.Scope;
+import io.concord.cache.backend.Stages;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CacheTransaction.Outcome;
 import io.concord.jcache.api.OnUnavailable;

@@ -3,7 +3,7 @@ package io.concord.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.concord.cache.operation.Exceptions;
+import io.concord.cache.cluster.Exceptions;
 import io.concord.core.protocol.batch.BatchCodec;
 import io.concord.core.protocol.batch.BatchRequest;
 import io.concord.settings.TransportSettings;

@@ -2,7 +2,7 @@ package io.concord.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.concord.cache.operation.Exceptions;
+import io.concord.cache.cluster.Exceptions;
 import io.concord.core.model.EntryName;
 import io.concord.core.model.Key;
 import io.concord.core.model.Namespace;

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.concord.cache.operation.Exceptions;
+import io.concord.cache.cluster.Exceptions;
 import io.concord.core.model.Author;
 import io.concord.core.model.Key;
 import io.concord.core.model.Namespace;

@@ -3,7 +3,7 @@ package io.concord.jcache;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.concord.cache.operation.Exceptions;
+import io.concord.cache.cluster.Exceptions;
 import io.concord.embedded.EmbeddedConcord;
 import io.concord.settings.ClientSettings;
 import io.concord.transport.HttpStoreConnection;

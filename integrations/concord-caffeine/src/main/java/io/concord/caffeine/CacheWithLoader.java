@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import com.github.benmanes.caffeine.cache.CacheLoader;
 import com.github.benmanes.caffeine.cache.LoadingCache;
-import io.concord.cache.internal.DirectCache;
+import io.concord.cache.adapter.DirectCache;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;

@@ -2,8 +2,8 @@ package io.concord.caffeine;
 
 import static java.util.Objects.requireNonNull;
 
-import io.concord.cache.internal.DirectCache;
-import io.concord.cache.internal.EngineManager;
+import io.concord.cache.adapter.DirectCache;
+import io.concord.cache.adapter.EngineManager;
 import java.util.Map;
 import java.util.Properties;
 import javax.cache.CacheManager;

@@ -12,7 +12,7 @@ import com.github.benmanes.caffeine.cache.Scheduler;
 import com.github.benmanes.caffeine.cache.Weigher;
 import com.github.benmanes.caffeine.cache.stats.ConcurrentStatsCounter;
 import com.github.benmanes.caffeine.cache.stats.StatsCounter;
-import io.concord.cache.internal.DirectCache;
+import io.concord.cache.adapter.DirectCache;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;

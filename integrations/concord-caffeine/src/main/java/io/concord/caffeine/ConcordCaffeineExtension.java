@@ -1,6 +1,6 @@
 package io.concord.caffeine;
 
-import io.concord.cache.internal.DirectCache;
+import io.concord.cache.adapter.DirectCache;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.Default;
 import jakarta.enterprise.inject.spi.AfterBeanDiscovery;

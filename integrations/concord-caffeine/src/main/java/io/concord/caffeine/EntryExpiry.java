@@ -1,7 +1,7 @@
 package io.concord.caffeine;
 
 import com.github.benmanes.caffeine.cache.Expiry;
-import io.concord.cache.internal.LocalEntries;
+import io.concord.cache.adapter.LocalEntries;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 

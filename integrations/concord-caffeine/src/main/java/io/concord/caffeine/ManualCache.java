@@ -6,7 +6,7 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.CacheLoader;
 import com.github.benmanes.caffeine.cache.Policy;
 import com.github.benmanes.caffeine.cache.stats.CacheStats;
-import io.concord.cache.internal.DirectCache;
+import io.concord.cache.adapter.DirectCache;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;

@@ -2,9 +2,9 @@ package io.concord.caffeine;
 
 import static java.util.Objects.requireNonNull;
 
-import io.concord.cache.internal.DirectCache;
-import io.concord.cache.internal.DirectCalls;
-import io.concord.cache.internal.LocalEntries;
+import io.concord.cache.adapter.DirectCache;
+import io.concord.cache.adapter.DirectCalls;
+import io.concord.cache.adapter.LocalEntries;
 import io.concord.jcache.api.DerivedValue;
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package io.concord.caffeine;
 
-import io.concord.cache.internal.DirectCache;
-import io.concord.cache.internal.EngineManager;
+import io.concord.cache.adapter.DirectCache;
+import io.concord.cache.adapter.EngineManager;
 import io.concord.jcache.ConcordCachingProvider;
 import java.util.Map;
 import java.util.Properties;

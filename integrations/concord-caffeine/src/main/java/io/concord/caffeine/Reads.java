@@ -3,7 +3,7 @@ package io.concord.caffeine;
 import static java.util.Objects.requireNonNull;
 
 import com.github.benmanes.caffeine.cache.stats.StatsCounter;
-import io.concord.cache.internal.LocalHits;
+import io.concord.cache.adapter.LocalHits;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

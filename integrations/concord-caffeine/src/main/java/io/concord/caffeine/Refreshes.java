@@ -4,9 +4,9 @@ import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import com.github.benmanes.caffeine.cache.CacheLoader;
-import io.concord.cache.internal.DirectCache;
-import io.concord.cache.internal.QueuedRefreshes;
-import io.concord.cache.internal.Refresh;
+import io.concord.cache.adapter.DirectCache;
+import io.concord.cache.adapter.QueuedRefreshes;
+import io.concord.cache.adapter.Refresh;
 import io.concord.jcache.api.DerivedValue;
 import java.util.Collections;
 import java.util.HashMap;

@@ -3,7 +3,7 @@ package io.concord.caffeine;
 import static java.util.Objects.requireNonNullElse;
 
 import com.github.benmanes.caffeine.cache.RemovalCause;
-import io.concord.cache.internal.LocalEntries;
+import io.concord.cache.adapter.LocalEntries;
 import io.concord.jcache.api.DropReason;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.concord.caffeine;
 
-import io.concord.cache.internal.LocalEntries;
+import io.concord.cache.adapter.LocalEntries;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;

@@ -1,6 +1,6 @@
 package io.concord.caffeine;
 
-import io.concord.cache.internal.DirectCache;
+import io.concord.cache.adapter.DirectCache;
 import io.concord.spring.ConcordCacheManager;
 
 /** Creates the {@link ConcordCaffeine} of a Spring application without Spring Boot. It needs {@code concord-spring-adapter}. */

@@ -2,8 +2,8 @@ package io.concord.caffeine;
 
 import static java.util.Objects.requireNonNullElse;
 
-import io.concord.cache.internal.DirectPut;
-import io.concord.cache.internal.EngineCache;
+import io.concord.cache.adapter.DirectPut;
+import io.concord.cache.adapter.EngineCache;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CallContext;
 import java.util.Collection;

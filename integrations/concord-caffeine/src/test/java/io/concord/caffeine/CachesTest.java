@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.Expiry;
 import com.github.benmanes.caffeine.cache.LoadingCache;
-import io.concord.cache.internal.DirectCache;
+import io.concord.cache.adapter.DirectCache;
 import io.concord.jcache.api.ConcordCacheException;
 import java.net.URL;
 import java.net.URLClassLoader;

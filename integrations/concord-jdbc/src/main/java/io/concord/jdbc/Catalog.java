@@ -1,9 +1,9 @@
 package io.concord.jdbc;
 
-import io.concord.cache.internal.sql.Lexer;
-import io.concord.cache.internal.sql.Operation;
-import io.concord.cache.internal.sql.Words;
-import io.concord.cache.internal.sql.Words.Name;
+import io.concord.cache.adapter.sql.Lexer;
+import io.concord.cache.adapter.sql.Operation;
+import io.concord.cache.adapter.sql.Words;
+import io.concord.cache.adapter.sql.Words.Name;
 import io.concord.jdbc.Fact.Kind;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -1,6 +1,6 @@
 package io.concord.jdbc;
 
-import io.concord.cache.internal.sql.Operation;
+import io.concord.cache.adapter.sql.Operation;
 import java.lang.System.Logger.Level;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -1,7 +1,7 @@
 package io.concord.jdbc;
 
-import io.concord.cache.internal.sql.Lexer;
-import io.concord.cache.internal.sql.Syntax;
+import io.concord.cache.adapter.sql.Lexer;
+import io.concord.cache.adapter.sql.Syntax;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

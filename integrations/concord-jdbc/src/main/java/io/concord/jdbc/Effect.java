@@ -1,6 +1,6 @@
 package io.concord.jdbc;
 
-import io.concord.cache.internal.sql.Words;
+import io.concord.cache.adapter.sql.Words;
 import java.util.Set;
 
 /**

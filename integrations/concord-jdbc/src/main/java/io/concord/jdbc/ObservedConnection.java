@@ -1,6 +1,6 @@
 package io.concord.jdbc;
 
-import io.concord.cache.internal.sql.Words.Trait;
+import io.concord.cache.adapter.sql.Words.Trait;
 import io.concord.spring.internal.Rollbacks;
 import java.sql.Connection;
 import java.sql.SQLException;

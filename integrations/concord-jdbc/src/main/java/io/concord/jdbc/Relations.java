@@ -1,8 +1,8 @@
 package io.concord.jdbc;
 
-import io.concord.cache.internal.sql.Lexer;
-import io.concord.cache.internal.sql.Operation;
-import io.concord.cache.internal.sql.Words.Name;
+import io.concord.cache.adapter.sql.Lexer;
+import io.concord.cache.adapter.sql.Operation;
+import io.concord.cache.adapter.sql.Words.Name;
 import io.concord.jdbc.Fact.Kind;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,9 +1,9 @@
 package io.concord.jdbc;
 
-import io.concord.cache.internal.sql.Operation;
-import io.concord.cache.internal.sql.Words;
-import io.concord.cache.internal.sql.Words.Name;
-import io.concord.cache.internal.sql.Words.Trait;
+import io.concord.cache.adapter.sql.Operation;
+import io.concord.cache.adapter.sql.Words;
+import io.concord.cache.adapter.sql.Words.Name;
+import io.concord.cache.adapter.sql.Words.Trait;
 import io.concord.jdbc.Fact.Kind;
 import io.concord.jdbc.Relations.Relation;
 import java.util.ArrayDeque;

@@ -1,6 +1,6 @@
 package io.concord.jdbc;
 
-import io.concord.cache.internal.sql.Operation;
+import io.concord.cache.adapter.sql.Operation;
 import io.concord.jdbc.ChangeTableChoice.Location;
 import io.concord.jdbc.Fact.Kind;
 import java.nio.charset.StandardCharsets;

@@ -2,9 +2,9 @@ package io.concord.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.concord.cache.internal.EngineCache;
-import io.concord.cache.internal.EngineManager;
-import io.concord.cache.internal.PlainDirectCache;
+import io.concord.cache.adapter.EngineCache;
+import io.concord.cache.adapter.EngineManager;
+import io.concord.cache.adapter.PlainDirectCache;
 import io.concord.embedded.EmbeddedConcord;
 import io.concord.jcache.ConcordCachingProvider;
 import io.concord.jcache.api.CacheTransaction;

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /** Keeps an adapter from getting its own copy of a rule of the engine. */
 @Tag("wide")
 class OneOwnerTest {
-    private static final String INTERNAL = "io.concord.cache.internal.";
+    private static final String INTERNAL = "io.concord.cache.adapter.";
     private static final JavaClasses CODE = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
             .importPackages(

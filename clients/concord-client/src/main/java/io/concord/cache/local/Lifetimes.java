@@ -1,11 +1,11 @@
 package io.concord.cache.local;
 
-import io.concord.cache.internal.LocalEntries;
+import io.concord.cache.adapter.LocalEntries;
+import io.concord.cache.backend.RefreshClaim;
+import io.concord.cache.backend.Stages;
 import io.concord.cache.local.values.LocalEntry;
 import io.concord.cache.local.values.LocalMap;
 import io.concord.cache.setup.ExpiryRules;
-import io.concord.cache.store.RefreshClaim;
-import io.concord.cache.store.Stages;
 import io.concord.jcache.api.DerivedValue;
 import io.concord.jcache.api.DropReason;
 import java.time.Duration;

@@ -1,5 +1,7 @@
 package io.concord.cache.local;
 
+import io.concord.cache.backend.OwnWrites;
+import io.concord.cache.cluster.Stamps;
 import io.concord.cache.local.sending.NoticeKeys;
 import io.concord.cache.local.sending.Notifier;
 import io.concord.cache.local.sending.Outbox;
@@ -8,8 +10,6 @@ import io.concord.cache.local.subscription.Subscriber;
 import io.concord.cache.local.subscription.SubscriberState;
 import io.concord.cache.local.values.LeasedValues;
 import io.concord.cache.local.values.SubscriberSafeguard;
-import io.concord.cache.operation.Stamps;
-import io.concord.cache.store.OwnWrites;
 import io.concord.core.model.Namespace;
 import io.concord.core.model.Tag;
 import io.concord.core.operation.Position;

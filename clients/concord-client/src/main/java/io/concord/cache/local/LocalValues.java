@@ -1,17 +1,17 @@
 package io.concord.cache.local;
 
-import io.concord.cache.internal.LocalHits;
+import io.concord.cache.adapter.LocalHits;
+import io.concord.cache.backend.Backend.EntrySlot;
+import io.concord.cache.backend.Backend.FillResult;
+import io.concord.cache.backend.Caller;
+import io.concord.cache.backend.OwnWrites;
+import io.concord.cache.backend.PrivateChanges;
+import io.concord.cache.backend.Scope;
+import io.concord.cache.backend.ValueStore;
 import io.concord.cache.local.values.LeasedValues;
 import io.concord.cache.local.values.LocalEntry;
 import io.concord.cache.local.values.LocalMap;
 import io.concord.cache.statistics.CacheStatistics;
-import io.concord.cache.store.Backend.EntrySlot;
-import io.concord.cache.store.Backend.FillResult;
-import io.concord.cache.store.Caller;
-import io.concord.cache.store.OwnWrites;
-import io.concord.cache.store.PrivateChanges;
-import io.concord.cache.store.Scope;
-import io.concord.cache.store.ValueStore;
 import io.concord.core.model.Key;
 import io.concord.jcache.api.CallContext;
 import io.concord.jcache.api.LocalState;

@@ -1,7 +1,7 @@
 package io.concord.cache.local;
 
-import io.concord.cache.operation.StoredFollowedKeys;
-import io.concord.cache.store.OwnWrites;
+import io.concord.cache.backend.OwnWrites;
+import io.concord.cache.cluster.StoredFollowedKeys;
 import io.concord.jcache.api.DropReason;
 import io.concord.jcache.api.LocalState;
 import java.util.concurrent.CompletableFuture;

@@ -1,6 +1,6 @@
 package io.concord.cache.local;
 
-import io.concord.cache.internal.LocalEntries;
+import io.concord.cache.adapter.LocalEntries;
 import io.concord.cache.local.values.LocalEntry;
 import io.concord.core.model.Expiry;
 import io.concord.core.model.Tags;

@@ -100,7 +100,7 @@ public record StateWatch(LocalBackend entries) {
         return entries.keys().name(entries.cluster.stored(key)).name();
     }
 
-    /** See {@link io.concord.cache.internal.EngineCache#returned}. */
+    /** See {@link io.concord.cache.adapter.EngineCache#returned}. */
     void returned(Object key, @Nullable Object result, long stamp, ResultPolicy policy) {
         if (signs().hasSource()) {
             return;

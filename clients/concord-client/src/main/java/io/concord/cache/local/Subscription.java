@@ -1,11 +1,11 @@
 package io.concord.cache.local;
 
+import io.concord.cache.cluster.NamespaceOpening;
 import io.concord.cache.local.sending.NoticeKeys;
 import io.concord.cache.local.sending.OwnChange;
 import io.concord.cache.local.subscription.Proof;
 import io.concord.cache.local.values.CacheCursor;
 import io.concord.cache.local.values.LeasedValues;
-import io.concord.cache.operation.NamespaceOpening;
 import io.concord.cache.setup.CacheSetup;
 import io.concord.core.model.EntryName;
 import io.concord.core.model.Key;

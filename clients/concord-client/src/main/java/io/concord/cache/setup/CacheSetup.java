@@ -11,7 +11,7 @@ import static io.concord.settings.CacheSetting.VALUES;
 import static io.concord.settings.SettingSource.FRAMEWORK;
 import static io.concord.settings.SettingValue.DEFAULT;
 
-import io.concord.cache.store.Retention;
+import io.concord.cache.backend.Retention;
 import io.concord.jcache.api.Eviction;
 import io.concord.settings.CacheSetting;
 import io.concord.settings.NearSettings;

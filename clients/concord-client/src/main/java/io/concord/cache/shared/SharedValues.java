@@ -1,15 +1,15 @@
 package io.concord.cache.shared;
 
+import io.concord.cache.backend.Backend.EntrySlot;
+import io.concord.cache.backend.Backend.FillResult;
+import io.concord.cache.backend.Caller;
+import io.concord.cache.backend.OwnWrites;
+import io.concord.cache.backend.Retention;
+import io.concord.cache.backend.Scope;
+import io.concord.cache.backend.ValueStore;
+import io.concord.cache.cluster.ClusterBackend;
+import io.concord.cache.cluster.NearReads;
 import io.concord.cache.near.NearCache;
-import io.concord.cache.operation.ClusterBackend;
-import io.concord.cache.operation.NearReads;
-import io.concord.cache.store.Backend.EntrySlot;
-import io.concord.cache.store.Backend.FillResult;
-import io.concord.cache.store.Caller;
-import io.concord.cache.store.OwnWrites;
-import io.concord.cache.store.Retention;
-import io.concord.cache.store.Scope;
-import io.concord.cache.store.ValueStore;
 import io.concord.core.model.Key;
 import io.concord.core.model.Tags;
 import io.concord.jcache.api.CallContext;

@@ -1,7 +1,7 @@
 package io.concord.jcache.hibernate;
 
-import io.concord.cache.internal.Availability;
-import io.concord.cache.operation.RowRequests;
+import io.concord.cache.adapter.Availability;
+import io.concord.cache.cluster.RowRequests;
 import io.concord.core.model.Key;
 import io.concord.jcache.codec.Labelled;
 import java.util.Collection;

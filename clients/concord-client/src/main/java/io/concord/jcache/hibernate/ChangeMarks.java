@@ -1,7 +1,7 @@
 package io.concord.jcache.hibernate;
 
+import io.concord.cache.cluster.RowRequests;
 import io.concord.cache.local.values.LeasedValues;
-import io.concord.cache.operation.RowRequests;
 import io.concord.core.model.CacheKeys;
 import io.concord.core.model.Expiry;
 import io.concord.core.model.Key;

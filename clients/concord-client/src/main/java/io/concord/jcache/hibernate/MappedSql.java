@@ -1,7 +1,7 @@
 package io.concord.jcache.hibernate;
 
-import io.concord.cache.internal.sql.SqlText;
-import io.concord.cache.internal.sql.Syntax;
+import io.concord.cache.adapter.sql.SqlText;
+import io.concord.cache.adapter.sql.Syntax;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.concord.jcache.hibernate;
 
 import io.concord.cache.CacheChange;
 import io.concord.cache.ChangeSet;
-import io.concord.cache.store.Backend.Put;
+import io.concord.cache.backend.Backend.Put;
 import io.concord.core.model.Key;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,7 +1,7 @@
 package io.concord.jcache.hibernate;
 
-import io.concord.cache.internal.Availability;
-import io.concord.cache.internal.FailurePolicy;
+import io.concord.cache.adapter.Availability;
+import io.concord.cache.adapter.FailurePolicy;
 import io.concord.jcache.api.OnUnavailable;
 import io.concord.jcache.api.Outage;
 import io.concord.jcache.api.ResultMode;

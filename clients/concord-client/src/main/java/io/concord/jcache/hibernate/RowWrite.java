@@ -1,6 +1,6 @@
 package io.concord.jcache.hibernate;
 
-import io.concord.cache.internal.sql.SqlText;
+import io.concord.cache.adapter.sql.SqlText;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;

@@ -1,6 +1,6 @@
 package io.concord.jcache.hibernate;
 
-import io.concord.cache.internal.sql.SqlText;
+import io.concord.cache.adapter.sql.SqlText;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;

@@ -1,7 +1,7 @@
 package io.concord.jcache.local;
 
-import io.concord.cache.operation.EntryState;
-import io.concord.cache.store.Stages;
+import io.concord.cache.backend.Stages;
+import io.concord.cache.cluster.EntryState;
 import io.concord.jcache.processor.ProcessedEntry;
 import java.util.HashMap;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.concord.jcache.local;
 
 import io.concord.cache.CacheEngine;
-import io.concord.cache.internal.DirectCalls;
-import io.concord.cache.internal.EngineCache;
-import io.concord.cache.internal.FailurePolicy;
+import io.concord.cache.adapter.DirectCalls;
+import io.concord.cache.adapter.EngineCache;
+import io.concord.cache.adapter.FailurePolicy;
+import io.concord.cache.cluster.NearReads;
 import io.concord.cache.local.MapAccess;
-import io.concord.cache.operation.NearReads;
 import io.concord.cache.setup.ExpiryRules;
 import io.concord.cache.setup.SetupResolver;
 import io.concord.jcache.api.Outage;

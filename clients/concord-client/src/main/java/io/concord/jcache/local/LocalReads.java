@@ -1,8 +1,8 @@
 package io.concord.jcache.local;
 
 import io.concord.cache.NoValue;
-import io.concord.cache.internal.DirectCalls;
-import io.concord.cache.internal.LocalHits;
+import io.concord.cache.adapter.DirectCalls;
+import io.concord.cache.adapter.LocalHits;
 import io.concord.cache.statistics.CacheStatistics;
 import io.concord.jcache.operation.PlainEntry;
 import io.concord.jcache.operation.ReadThrough;

@@ -1,7 +1,7 @@
 package io.concord.jcache.local;
 
-import io.concord.cache.internal.DirectPut;
-import io.concord.cache.store.Stages;
+import io.concord.cache.adapter.DirectPut;
+import io.concord.cache.backend.Stages;
 import io.concord.jcache.api.ConcordCacheException;
 import io.concord.jcache.operation.WriteThrough;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.concord.jcache.local;
 
-import io.concord.cache.internal.LocalEntries;
-import io.concord.cache.internal.Repetitions;
+import io.concord.cache.adapter.LocalEntries;
+import io.concord.cache.adapter.Repetitions;
 
 /** Warns once of each operation of JCache that sees only this instance. The engine has the warnings about reads and puts. Thread-safe. */
 final class StateWarnings {

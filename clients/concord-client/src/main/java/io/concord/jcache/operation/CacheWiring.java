@@ -1,9 +1,9 @@
 package io.concord.jcache.operation;
 
-import io.concord.cache.internal.DirectMisses;
-import io.concord.cache.operation.Arguments;
-import io.concord.cache.operation.CacheEntries;
-import io.concord.cache.operation.EntryStore;
+import io.concord.cache.adapter.DirectMisses;
+import io.concord.cache.cluster.Arguments;
+import io.concord.cache.cluster.CacheEntries;
+import io.concord.cache.cluster.EntryStore;
 import io.concord.cache.setup.ExpiryRules;
 import io.concord.cache.statistics.CacheStatistics;
 import java.time.Duration;

@@ -1,13 +1,13 @@
 package io.concord.jcache.operation;
 
-import io.concord.cache.operation.Content;
-import io.concord.cache.operation.EntryState;
-import io.concord.cache.operation.EntryStore;
-import io.concord.cache.operation.OperationResult;
-import io.concord.cache.operation.Pipeline;
-import io.concord.cache.store.Caller;
-import io.concord.cache.store.Retention;
-import io.concord.cache.store.Stages;
+import io.concord.cache.backend.Caller;
+import io.concord.cache.backend.Retention;
+import io.concord.cache.backend.Stages;
+import io.concord.cache.cluster.Content;
+import io.concord.cache.cluster.EntryState;
+import io.concord.cache.cluster.EntryStore;
+import io.concord.cache.cluster.OperationResult;
+import io.concord.cache.cluster.Pipeline;
 import io.concord.core.model.Key;
 import io.concord.core.model.Tags;
 import java.time.Duration;

@@ -1,9 +1,9 @@
 package io.concord.jcache.operation;
 
-import io.concord.cache.operation.Content;
-import io.concord.cache.operation.EntryState;
-import io.concord.cache.operation.OperationResult;
-import io.concord.cache.operation.Step;
+import io.concord.cache.cluster.Content;
+import io.concord.cache.cluster.EntryState;
+import io.concord.cache.cluster.OperationResult;
+import io.concord.cache.cluster.Step;
 import io.concord.core.model.Expiry;
 import io.concord.core.model.Key;
 import io.concord.core.model.Precondition;

@@ -1,6 +1,6 @@
 package io.concord.jcache.operation;
 
-import io.concord.cache.operation.Step;
+import io.concord.cache.cluster.Step;
 
 /**
  * The decision of an operation about an entry, given its state.

@@ -1,10 +1,10 @@
 package io.concord.jcache.operation;
 
-import io.concord.cache.operation.EntryState;
-import io.concord.cache.operation.EntryStore;
-import io.concord.cache.operation.OperationResult;
-import io.concord.cache.operation.Step;
-import io.concord.cache.operation.WriteResult;
+import io.concord.cache.cluster.EntryState;
+import io.concord.cache.cluster.EntryStore;
+import io.concord.cache.cluster.OperationResult;
+import io.concord.cache.cluster.Step;
+import io.concord.cache.cluster.WriteResult;
 import io.concord.core.model.Escaped;
 import io.concord.core.model.Key;
 import io.concord.jcache.api.UnavailableException;

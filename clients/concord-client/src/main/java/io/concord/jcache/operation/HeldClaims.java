@@ -1,9 +1,9 @@
 package io.concord.jcache.operation;
 
-import io.concord.cache.operation.EntryStore;
-import io.concord.cache.operation.OpeningRequest;
-import io.concord.cache.operation.Pipeline;
-import io.concord.cache.store.Stages;
+import io.concord.cache.backend.Stages;
+import io.concord.cache.cluster.EntryStore;
+import io.concord.cache.cluster.OpeningRequest;
+import io.concord.cache.cluster.Pipeline;
 import io.concord.core.model.Escaped;
 import io.concord.core.model.Key;
 import io.concord.core.protocol.ErrorCode;

@@ -1,10 +1,10 @@
 package io.concord.jcache.operation;
 
-import io.concord.cache.operation.CacheEntries;
-import io.concord.cache.operation.Content;
-import io.concord.cache.operation.EntryState;
-import io.concord.cache.operation.Integration;
-import io.concord.cache.store.Caller;
+import io.concord.cache.backend.Caller;
+import io.concord.cache.cluster.CacheEntries;
+import io.concord.cache.cluster.Content;
+import io.concord.cache.cluster.EntryState;
+import io.concord.cache.cluster.Integration;
 import io.concord.core.model.Key;
 import io.concord.core.model.KeyRange;
 import io.concord.core.model.Tags;

@@ -1,7 +1,7 @@
 package io.concord.jcache.operation;
 
-import io.concord.cache.operation.EntryStore;
-import io.concord.cache.store.Stages;
+import io.concord.cache.backend.Stages;
+import io.concord.cache.cluster.EntryStore;
 import io.concord.core.model.Key;
 import io.concord.core.operation.Subscribe;
 import io.concord.core.protocol.batch.BatchOperation;

@@ -1,10 +1,10 @@
 package io.concord.jcache.operation;
 
-import io.concord.cache.operation.Content;
-import io.concord.cache.operation.EntryState;
-import io.concord.cache.operation.OpeningRequest;
-import io.concord.cache.operation.Step;
-import io.concord.cache.operation.WriteResult;
+import io.concord.cache.cluster.Content;
+import io.concord.cache.cluster.EntryState;
+import io.concord.cache.cluster.OpeningRequest;
+import io.concord.cache.cluster.Step;
+import io.concord.cache.cluster.WriteResult;
 import io.concord.core.model.Expiry;
 import io.concord.core.model.Key;
 import io.concord.core.model.Precondition;

@@ -1,9 +1,9 @@
 package io.concord.jcache.operation;
 
-import io.concord.cache.operation.EntryState;
-import io.concord.cache.operation.OperationResult;
-import io.concord.cache.operation.Pipeline;
-import io.concord.cache.operation.Step;
+import io.concord.cache.cluster.EntryState;
+import io.concord.cache.cluster.OperationResult;
+import io.concord.cache.cluster.Pipeline;
+import io.concord.cache.cluster.Step;
 import io.concord.core.model.Precondition;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,11 +1,11 @@
 package io.concord.jcache.operation;
 
-import io.concord.cache.operation.EntryState;
-import io.concord.cache.operation.OperationResult;
-import io.concord.cache.operation.RecentEntries;
-import io.concord.cache.operation.Step;
-import io.concord.cache.store.CallerThread;
-import io.concord.cache.store.Stages;
+import io.concord.cache.backend.CallerThread;
+import io.concord.cache.backend.Stages;
+import io.concord.cache.cluster.EntryState;
+import io.concord.cache.cluster.OperationResult;
+import io.concord.cache.cluster.RecentEntries;
+import io.concord.cache.cluster.Step;
 import io.concord.core.model.Key;
 import java.time.Duration;
 import java.util.List;

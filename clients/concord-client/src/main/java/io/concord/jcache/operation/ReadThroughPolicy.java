@@ -1,7 +1,7 @@
 package io.concord.jcache.operation;
 
-import io.concord.cache.operation.CacheEntries;
-import io.concord.cache.operation.OpeningRequest;
+import io.concord.cache.cluster.CacheEntries;
+import io.concord.cache.cluster.OpeningRequest;
 import io.concord.core.model.InvalidValueException;
 import io.concord.core.model.Namespace;
 import io.concord.core.protocol.ErrorCode;

@@ -1,9 +1,9 @@
 package io.concord.jcache.operation;
 
 import io.concord.cache.BulkRead;
-import io.concord.cache.operation.EntryState;
-import io.concord.cache.operation.EntryStore;
-import io.concord.cache.operation.Pipeline;
+import io.concord.cache.cluster.EntryState;
+import io.concord.cache.cluster.EntryStore;
+import io.concord.cache.cluster.Pipeline;
 import io.concord.core.model.Key;
 import java.util.Collection;
 import java.util.Collections;

@@ -1,12 +1,12 @@
 package io.concord.jcache.operation;
 
-import io.concord.cache.operation.EntryState;
-import io.concord.cache.operation.OpeningRequest;
-import io.concord.cache.operation.OperationResult;
-import io.concord.cache.operation.Pipeline;
-import io.concord.cache.operation.Step;
-import io.concord.cache.operation.WriteResult;
-import io.concord.cache.store.Stages;
+import io.concord.cache.backend.Stages;
+import io.concord.cache.cluster.EntryState;
+import io.concord.cache.cluster.OpeningRequest;
+import io.concord.cache.cluster.OperationResult;
+import io.concord.cache.cluster.Pipeline;
+import io.concord.cache.cluster.Step;
+import io.concord.cache.cluster.WriteResult;
 import io.concord.core.model.CacheKeys;
 import io.concord.core.model.Key;
 import io.concord.core.model.KeyRange;

@@ -1,6 +1,6 @@
 package io.concord.jcache.operation;
 
-import io.concord.cache.operation.EntryStore;
+import io.concord.cache.cluster.EntryStore;
 import io.concord.core.model.Key;
 
 /** The stamp of a slow load, which advances while its key is unchanged. A busy cache refuses old stamps, because it forgets old changes. */

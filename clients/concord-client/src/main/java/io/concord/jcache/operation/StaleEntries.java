@@ -1,7 +1,7 @@
 package io.concord.jcache.operation;
 
-import io.concord.cache.operation.Pipeline;
-import io.concord.cache.store.Stages;
+import io.concord.cache.backend.Stages;
+import io.concord.cache.cluster.Pipeline;
 import io.concord.core.model.Key;
 import io.concord.core.model.Precondition;
 import io.concord.spi.Failures;

@@ -1,10 +1,10 @@
 package io.concord.jcache.operation;
 
-import io.concord.cache.operation.EntryStore;
-import io.concord.cache.operation.OpeningRequest;
-import io.concord.cache.operation.RecentEntries.Recent;
-import io.concord.cache.operation.Step;
-import io.concord.cache.store.Stages;
+import io.concord.cache.backend.Stages;
+import io.concord.cache.cluster.EntryStore;
+import io.concord.cache.cluster.OpeningRequest;
+import io.concord.cache.cluster.RecentEntries.Recent;
+import io.concord.cache.cluster.Step;
 import io.concord.core.model.Entry;
 import io.concord.core.model.Key;
 import io.concord.core.model.Precondition;

@@ -1,8 +1,8 @@
 package io.concord.jcache.operation;
 
-import io.concord.cache.operation.EntryState;
-import io.concord.cache.operation.OperationResult;
-import io.concord.cache.store.Stages;
+import io.concord.cache.backend.Stages;
+import io.concord.cache.cluster.EntryState;
+import io.concord.cache.cluster.OperationResult;
 import io.concord.core.model.Key;
 import java.util.ArrayDeque;
 import java.util.Deque;

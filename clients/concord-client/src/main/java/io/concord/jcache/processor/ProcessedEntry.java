@@ -1,6 +1,6 @@
 package io.concord.jcache.processor;
 
-import io.concord.cache.operation.EntryState;
+import io.concord.cache.cluster.EntryState;
 import io.concord.jcache.operation.ReadThrough;
 import java.util.Objects;
 import javax.cache.processor.EntryProcessor;

@@ -2,7 +2,7 @@ package io.concord.cache.setup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.concord.cache.store.Retention;
+import io.concord.cache.backend.Retention;
 import io.concord.jcache.api.Eviction;
 import io.concord.jcache.api.OnUnavailable;
 import io.concord.jcache.api.ResultMode;

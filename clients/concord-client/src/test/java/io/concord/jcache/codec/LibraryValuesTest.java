@@ -119,7 +119,7 @@ class LibraryValuesTest {
     @Test
     void a_jar_that_contains_the_client_counts_as_several_libraries() {
         assertThat(Libraries.areSame(Codecs.class, UndecodableException.class)).isTrue();
-        assertThat(Libraries.areSame(Codecs.class, io.concord.cache.operation.ClusterBackend.class))
+        assertThat(Libraries.areSame(Codecs.class, io.concord.cache.cluster.ClusterBackend.class))
                 .isFalse();
     }
 

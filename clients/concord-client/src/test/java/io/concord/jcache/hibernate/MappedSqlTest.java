@@ -2,7 +2,7 @@ package io.concord.jcache.hibernate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.concord.cache.internal.sql.Syntax;
+import io.concord.cache.adapter.sql.Syntax;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

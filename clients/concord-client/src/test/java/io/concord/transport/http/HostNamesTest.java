@@ -2,7 +2,7 @@ package io.concord.transport.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.concord.cache.operation.Exceptions;
+import io.concord.cache.cluster.Exceptions;
 import io.concord.transport.runtime.FakeTime;
 import io.concord.transport.runtime.TransportEnvironment;
 import java.net.InetAddress;

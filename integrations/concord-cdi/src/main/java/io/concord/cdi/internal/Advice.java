@@ -1,6 +1,6 @@
 package io.concord.cdi.internal;
 
-import io.concord.cache.internal.LoadingThreads;
+import io.concord.cache.adapter.LoadingThreads;
 import io.concord.jcache.api.CacheTransaction;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;

@@ -1,6 +1,6 @@
 package io.concord.cdi.internal;
 
-import io.concord.cache.internal.EngineManager;
+import io.concord.cache.adapter.EngineManager;
 import io.concord.jcache.ConcordCachingProvider;
 import io.concord.jcache.codec.DeclaredTypes;
 import java.lang.reflect.Type;

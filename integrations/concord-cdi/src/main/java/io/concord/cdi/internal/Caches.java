@@ -1,7 +1,7 @@
 package io.concord.cdi.internal;
 
-import io.concord.cache.internal.DirectCache;
-import io.concord.cache.internal.EngineManager;
+import io.concord.cache.adapter.DirectCache;
+import io.concord.cache.adapter.EngineManager;
 import io.concord.cdi.NamedCache;
 import io.concord.jcache.api.CallContext;
 import io.concord.jcache.api.ConcordCache;
@@ -62,7 +62,8 @@ public class Caches implements DirectCache.Source {
 
     /** Opens the manager, so that invalid settings stop the deployment. */
     void start(
-            @Observes @Priority(Interceptor.Priority.LIBRARY_BEFORE) @Initialized(ApplicationScoped.class) Object application) {
+            @Observes @Priority(Interceptor.Priority.LIBRARY_BEFORE) @Initialized(ApplicationScoped.class)
+                    Object application) {
         extension.declareTypesTo(manager);
         extension.cachesByReference().forEach(this::declareByReference);
         extension.atEnd(() ->

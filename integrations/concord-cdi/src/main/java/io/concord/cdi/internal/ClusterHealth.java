@@ -1,6 +1,6 @@
 package io.concord.cdi.internal;
 
-import io.concord.cache.internal.ClusterCheck;
+import io.concord.cache.adapter.ClusterCheck;
 import io.concord.jcache.api.ConcordCaches;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.spi.Bean;

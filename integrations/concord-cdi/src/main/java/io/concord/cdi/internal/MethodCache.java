@@ -1,10 +1,10 @@
 package io.concord.cdi.internal;
 
-import io.concord.cache.internal.DirectCache;
-import io.concord.cache.internal.EngineCache;
-import io.concord.cache.internal.FailurePolicy;
-import io.concord.cache.internal.PlainDirectCache;
-import io.concord.cache.internal.Refresh;
+import io.concord.cache.adapter.DirectCache;
+import io.concord.cache.adapter.EngineCache;
+import io.concord.cache.adapter.FailurePolicy;
+import io.concord.cache.adapter.PlainDirectCache;
+import io.concord.cache.adapter.Refresh;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CallContext;
 import io.concord.jcache.api.ConcordCache;

@@ -1,6 +1,6 @@
 package io.concord.cdi.internal;
 
-import io.concord.cache.internal.JtaTransactions;
+import io.concord.cache.adapter.JtaTransactions;
 import io.concord.jcache.api.CallContext;
 import jakarta.enterprise.inject.Instance;
 import jakarta.transaction.TransactionSynchronizationRegistry;

@@ -1,6 +1,6 @@
 package io.concord.spring.boot;
 
-import io.concord.cache.internal.FrameworkSettings;
+import io.concord.cache.adapter.FrameworkSettings;
 import io.concord.jcache.api.Values;
 import io.concord.spring.CacheSettings;
 import io.concord.spring.Fallback;

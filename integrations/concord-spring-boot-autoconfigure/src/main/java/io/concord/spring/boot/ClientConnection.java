@@ -1,6 +1,6 @@
 package io.concord.spring.boot;
 
-import io.concord.cache.internal.FrameworkSettings;
+import io.concord.cache.adapter.FrameworkSettings;
 import io.concord.client.Concord;
 import io.concord.client.ConcordBuilder;
 import io.concord.jcache.api.ConcordCaches;

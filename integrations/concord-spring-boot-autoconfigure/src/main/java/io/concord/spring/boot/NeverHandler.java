@@ -1,6 +1,6 @@
 package io.concord.spring.boot;
 
-import io.concord.cache.internal.FrameworkSettings;
+import io.concord.cache.adapter.FrameworkSettings;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.AbstractBindHandler;

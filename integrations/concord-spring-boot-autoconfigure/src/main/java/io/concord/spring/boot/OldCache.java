@@ -1,6 +1,6 @@
 package io.concord.spring.boot;
 
-import io.concord.cache.internal.FrameworkSettings;
+import io.concord.cache.adapter.FrameworkSettings;
 import io.concord.spring.ConcordCacheManager;
 import java.time.Duration;
 import java.util.ArrayList;

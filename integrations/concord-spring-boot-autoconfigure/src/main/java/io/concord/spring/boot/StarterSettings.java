@@ -1,6 +1,6 @@
 package io.concord.spring.boot;
 
-import io.concord.cache.internal.FrameworkSettings;
+import io.concord.cache.adapter.FrameworkSettings;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;

@@ -9,7 +9,7 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
-import io.concord.cache.internal.FrameworkSettings;
+import io.concord.cache.adapter.FrameworkSettings;
 import io.concord.settings.ConfigVariables;
 import io.concord.settings.IllegalSettingsException;
 import org.junit.jupiter.api.Test;

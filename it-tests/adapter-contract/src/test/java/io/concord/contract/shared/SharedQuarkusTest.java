@@ -1,6 +1,6 @@
 package io.concord.contract.shared;
 
-import io.concord.cache.internal.EngineManager;
+import io.concord.cache.adapter.EngineManager;
 import io.concord.client.Instance;
 import io.concord.jcache.api.CallContext;
 import io.concord.jcache.api.ConcordCaches;

@@ -1,8 +1,8 @@
 package io.concord.cache.local.sending;
 
+import io.concord.cache.backend.Relay;
 import io.concord.cache.local.subscription.SubscriberState;
 import io.concord.cache.local.values.LeasedValues;
-import io.concord.cache.store.Relay;
 import io.concord.core.operation.Notice;
 import io.concord.transport.runtime.Timer;
 import java.util.LinkedHashSet;

@@ -1,7 +1,7 @@
 package io.concord.cache.local.sending;
 
+import io.concord.cache.backend.Relay;
 import io.concord.cache.local.values.LeasedValues;
-import io.concord.cache.store.Relay;
 import io.concord.core.operation.Invalidated;
 import io.concord.core.operation.Notice;
 import io.concord.jcache.api.DropReason;

@@ -1,7 +1,7 @@
 package io.concord.cache.local.sending;
 
+import io.concord.cache.backend.Scope;
 import io.concord.cache.local.values.LeasedValues;
-import io.concord.cache.store.Scope;
 import java.util.List;
 
 /** A cache whose planned evictions the {@link Notifier} can announce. */

@@ -1,11 +1,11 @@
 package io.concord.cache.local.sending;
 
+import io.concord.cache.backend.Relay;
+import io.concord.cache.backend.Relay.Announcement;
+import io.concord.cache.backend.Relay.PlannedEviction;
 import io.concord.cache.local.subscription.Subscriber;
 import io.concord.cache.local.values.CacheCursor.Mode;
 import io.concord.cache.local.values.LeasedValues;
-import io.concord.cache.store.Relay;
-import io.concord.cache.store.Relay.Announcement;
-import io.concord.cache.store.Relay.PlannedEviction;
 import io.concord.core.operation.Notice;
 import io.concord.jcache.api.DropReason;
 import io.concord.transport.runtime.Timer;

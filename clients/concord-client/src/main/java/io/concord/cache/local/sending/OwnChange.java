@@ -1,7 +1,7 @@
 package io.concord.cache.local.sending;
 
+import io.concord.cache.backend.Backend.Put;
 import io.concord.cache.local.values.LeasedValues;
-import io.concord.cache.store.Backend.Put;
 import io.concord.core.operation.Invalidated.Slot;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

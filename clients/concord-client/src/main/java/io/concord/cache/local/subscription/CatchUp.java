@@ -1,8 +1,8 @@
 package io.concord.cache.local.subscription;
 
+import io.concord.cache.cluster.NamespaceOpening;
 import io.concord.cache.local.subscription.SubscriberState.Sent;
 import io.concord.cache.local.values.LeasedValues;
-import io.concord.cache.operation.NamespaceOpening;
 import io.concord.core.operation.Subscribe;
 import io.concord.jcache.api.RefusedException;
 import io.concord.jcache.api.UnavailableException;

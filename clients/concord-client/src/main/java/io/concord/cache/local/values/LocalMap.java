@@ -1,6 +1,6 @@
 package io.concord.cache.local.values;
 
-import io.concord.cache.internal.LocalEntries;
+import io.concord.cache.adapter.LocalEntries;
 import io.concord.cache.near.EvictionOrder;
 import io.concord.cache.setup.TierSizes;
 import io.concord.core.operation.Invalidated.Slot;

@@ -1,6 +1,6 @@
 package io.concord.quarkus.deployment;
 
-import io.concord.cache.internal.FrameworkSettings;
+import io.concord.cache.adapter.FrameworkSettings;
 import io.concord.quarkus.runtime.CachedMethods;
 import io.concord.quarkus.runtime.Caches;
 import io.concord.quarkus.runtime.CallContexts;

@@ -1,7 +1,7 @@
 package io.concord.quarkus.runtime;
 
-import io.concord.cache.internal.EngineCache;
-import io.concord.cache.internal.EngineManager;
+import io.concord.cache.adapter.EngineCache;
+import io.concord.cache.adapter.EngineManager;
 import io.quarkus.cache.Cache;
 import io.quarkus.cache.CacheException;
 import io.quarkus.cache.CacheInvalidate;

@@ -1,6 +1,6 @@
 package io.concord.quarkus.runtime;
 
-import io.concord.cache.store.Stages;
+import io.concord.cache.backend.Stages;
 import io.concord.jcache.ConcordCachingProvider;
 import io.concord.jcache.api.ConcordCaches;
 import io.concord.settings.ClientKey;

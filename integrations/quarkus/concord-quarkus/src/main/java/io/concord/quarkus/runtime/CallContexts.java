@@ -1,7 +1,7 @@
 package io.concord.quarkus.runtime;
 
-import io.concord.cache.internal.DatabaseSession;
-import io.concord.cache.internal.JtaTransactions;
+import io.concord.cache.adapter.DatabaseSession;
+import io.concord.cache.adapter.JtaTransactions;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CallContext;
 import io.quarkus.arc.Arc;

@@ -1,6 +1,6 @@
 package io.concord.quarkus.runtime;
 
-import io.concord.cache.internal.ClusterCheck;
+import io.concord.cache.adapter.ClusterCheck;
 import jakarta.inject.Singleton;
 import org.eclipse.microprofile.health.HealthCheck;
 import org.eclipse.microprofile.health.HealthCheckResponse;

@@ -1,6 +1,6 @@
 package io.concord.quarkus.runtime;
 
-import io.concord.cache.store.Stages;
+import io.concord.cache.backend.Stages;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CacheTransaction.Outcome;
 import io.quarkus.cache.Cache;

@@ -1,12 +1,12 @@
 package io.concord.quarkus.runtime;
 
-import io.concord.cache.internal.DatabaseSession;
-import io.concord.cache.internal.DirectPut;
-import io.concord.cache.internal.EngineCache;
-import io.concord.cache.internal.EngineManager;
-import io.concord.cache.internal.FailurePolicy;
-import io.concord.cache.internal.LoadingThreads;
-import io.concord.cache.internal.PlainDirectCache;
+import io.concord.cache.adapter.DatabaseSession;
+import io.concord.cache.adapter.DirectPut;
+import io.concord.cache.adapter.EngineCache;
+import io.concord.cache.adapter.EngineManager;
+import io.concord.cache.adapter.FailurePolicy;
+import io.concord.cache.adapter.LoadingThreads;
+import io.concord.cache.adapter.PlainDirectCache;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CacheTransaction.Outcome;
 import io.concord.jcache.api.CallContext;

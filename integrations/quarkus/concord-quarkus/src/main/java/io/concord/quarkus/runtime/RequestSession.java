@@ -1,6 +1,6 @@
 package io.concord.quarkus.runtime;
 
-import io.concord.cache.internal.DatabaseSession;
+import io.concord.cache.adapter.DatabaseSession;
 import jakarta.enterprise.context.RequestScoped;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;

@@ -1,6 +1,6 @@
 package io.concord.quarkus.hibernate.runtime;
 
-import io.concord.cache.internal.EngineManager;
+import io.concord.cache.adapter.EngineManager;
 import io.concord.jcache.hibernate.ConcordRegionFactory;
 import io.concord.jcache.hibernate.ObservingServices;
 import io.concord.quarkus.runtime.Caches;

@@ -1,0 +1,286 @@
+package io.concord.cache.adapter;
+
+import io.concord.cache.backend.Backend;
+import io.concord.cache.backend.Retention;
+import io.concord.cache.backend.Stages;
+import io.concord.jcache.api.OnUnavailable;
+import io.concord.jcache.api.Outage;
+import io.concord.jcache.api.ResultMode;
+import io.concord.jcache.api.ResultPolicy;
+import io.concord.jcache.api.UnavailableException;
+import io.concord.jcache.api.Values;
+import io.concord.spi.Failures;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides how long the calls of one cache wait for the cluster, and which of them fail without it. All adapters share these rules. An
+ * operation continues when its caller stops waiting, and only its own failure can begin an outage. Thread-safe.
+ */
+public final class Availability {
+    /** Lets a call continue within half a second. */
+    private static final long CLUSTER_NANOS = TimeUnit.MILLISECONDS.toNanos(450);
+
+    /** Suffices for a commit in the Raft log. A slower change probably waits for another instance. */
+    private static final long OWN_CHANGES_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    /** The first wait of a JVM loads classes and opens connections. It may take this many times the limit. */
+    private static final int FIRST_WAIT_LIMITS = 5;
+
+    /** The cluster as this cache sees it. With {@code on-unavailable=fail}, each call waits for its own request in every state. */
+    public enum State {
+        /** Reads and announcements wait for half a second. Changes wait for their answer. */
+        AVAILABLE,
+        /** A request has exceeded that half second, and is still under way. Only changes wait for it. */
+        LATE,
+        /** A request has failed, and neither an answer nor a lease has followed. No call waits, and changes are resent later as evictions. */
+        OUTAGE
+    }
+
+    /** The policy of an adapter. With any other policy, each request waits for its timeout. */
+    public interface Policy extends ResultPolicy {
+        Availability availability();
+
+        @Override
+        default Optional<ResultMode> mode() {
+            return Optional.of(availability().mode);
+        }
+
+        @Override
+        default boolean isOffline() {
+            return availability().isOffline();
+        }
+    }
+
+    /** The facts that the caches of one manager share. */
+    public static final class Connection {
+        private final AtomicInteger lateLocal = new AtomicInteger();
+        private final AtomicInteger lateShared = new AtomicInteger();
+        private final Map<Outage, PauseWatch> pauses = new ConcurrentHashMap<>();
+        private volatile BooleanSupplier isAnswerCertain = () -> false;
+        private volatile BooleanSupplier isUntroubled = () -> false;
+        private volatile boolean isFirst = true;
+
+        /** Lets calls wait longer while the store is known to be only slow. */
+        public void extendWhile(BooleanSupplier answers) {
+            isAnswerCertain = answers;
+            isFirst = false;
+        }
+
+        /** Lets the first call wait longer while no request has failed. */
+        public void extendFirstWhile(BooleanSupplier hasNoFailure) {
+            isUntroubled = hasNoFailure;
+        }
+    }
+
+    /** Marks a failure that follows from a known outage, and so begins none. */
+    private static final class NotSent extends Exception {
+        private static final long serialVersionUID = 1;
+
+        NotSent() {
+            super("an earlier request has found no cluster", null, false, false);
+        }
+    }
+
+    private final String name;
+    private final ResultMode mode;
+    private final @Nullable Outage outage;
+    private final AtomicInteger lateChanges = new AtomicInteger();
+    private volatile BooleanSupplier isLeased = () -> false;
+    private volatile Connection connection = new Connection();
+    private volatile @Nullable Backend store;
+
+    /** @param outage null if the policy handles outages itself */
+    public Availability(String name, ResultMode mode, @Nullable Outage outage) {
+        this.name = name;
+        this.mode = mode;
+        this.outage = outage;
+    }
+
+    /** Returns the availability of a policy, and connects it with the engine. */
+    public static Availability of(ResultPolicy policy, Backend store, Connection connection) {
+        var own = policy instanceof Policy known
+                ? known.availability()
+                : new Availability(store.name(), new ResultMode(Values.SHARED, OnUnavailable.FAIL), null);
+        own.connection = connection;
+        own.store = store;
+        return own;
+    }
+
+    /** Takes the engine's test of whether this instance has a valid lease. */
+    public void followLease(BooleanSupplier isValid) {
+        isLeased = isValid;
+    }
+
+    private Backend store() {
+        return Objects.requireNonNull(store);
+    }
+
+    public State state() {
+        return isInOutage() ? State.OUTAGE : late().get() != 0 ? State.LATE : State.AVAILABLE;
+    }
+
+    /** An instance with a valid lease has no outage: other instances have leases too, so its evictions must wait for them. */
+    public boolean isInOutage() {
+        if (outage == null || !outage.isPresent()) {
+            return false;
+        }
+        if (isLeased.getAsBoolean()) {
+            outage.ended();
+            return false;
+        }
+        var watch = connection.pauses.get(outage);
+        return watch == null || !watch.hasPaused(store());
+    }
+
+    /** A slow shared value says nothing about the lease. */
+    private AtomicInteger late() {
+        return store().isLocal() ? connection.lateLocal : connection.lateShared;
+    }
+
+    /** Returns whether calls do not ask the cluster now. */
+    public boolean isOffline() {
+        return !mode.needsCluster() && isInOutage();
+    }
+
+    /** Returns whether the caller of a change gets the exception of an outage. */
+    public boolean failsChanges() {
+        return mode.needsCluster() || rollsBack();
+    }
+
+    /** Returns whether no transaction may commit before the cluster knows its changes. */
+    public boolean rollsBack() {
+        return mode.onUnavailable() == OnUnavailable.ROLLBACK;
+    }
+
+    /** Returns whether the caller of a change continues at once now. */
+    public boolean skipsChanges() {
+        return !failsChanges() && isInOutage();
+    }
+
+    /** Returns the failure of a change that is not tried during an outage. */
+    public static UnavailableException notSent() {
+        return new UnavailableException(
+                "the change was not sent: the cluster is unavailable, or refuses the token", new NotSent());
+    }
+
+    /** Takes the end of a request. Returns whether it has met an outage, and records the beginning of that. */
+    public boolean note(@Nullable Throwable failure) {
+        if (failure == null || !Outage.isTemporary(failure)) {
+            return false;
+        }
+        if (outage != null
+                && !isLeased.getAsBoolean()
+                && !(Failures.cause(failure).getCause() instanceof NotSent)) {
+            outage.explains(name, failure);
+            // A developer's breakpoint must not slow down an application that has never had a cluster.
+            if (store != null && (store.hasLostLease() || connection.pauses.containsKey(outage))) {
+                connection.pauses.computeIfAbsent(outage, PauseWatch::new).restart(store);
+            }
+        }
+        return true;
+    }
+
+    /** Returns whether a read has met an outage, and its caller may continue without the cluster. */
+    public boolean toleratesRead(Throwable failure) {
+        return !mode.needsCluster() && note(failure);
+    }
+
+    /** Returns whether a change has met an outage that its caller must learn of. */
+    public boolean failsChange(Throwable failure) {
+        return failsChanges() && Outage.isTemporary(failure);
+    }
+
+    /** Completes after earlier writes. Fails if they have met an outage meanwhile, so that timeouts do not add up. */
+    public CompletionStage<Boolean> after(CompletionStage<?> earlier) {
+        return earlier.toCompletableFuture().isDone()
+                ? Stages.DONE
+                : earlier.thenCompose(ended -> isInOutage() ? CompletableFuture.failedFuture(notSent()) : Stages.DONE);
+    }
+
+    /** The time of a loader or a writer is the application's own. A miss in a cache of state could reset a counter. */
+    public boolean limitsReads() {
+        return !mode.needsCluster() && !store().hasLoaderOrWriter() && store().retention() == Retention.NONE;
+    }
+
+    /** Returns whether reads have stopped waiting. */
+    public boolean isClusterLate() {
+        return state() != State.AVAILABLE && limitsReads();
+    }
+
+    /** Runs a read. All reads of local values need the same lease, so they share one wait. */
+    public <T> CompletionStage<T> read(Supplier<CompletionStage<T>> read, Supplier<T> otherwise) {
+        if (isClusterLate() && store().hasLostLease()) {
+            return CompletableFuture.completedFuture(otherwise.get());
+        }
+        return limitsReads() ? awaitCluster(read.get(), otherwise) : read.get();
+    }
+
+    /** Runs a read of a local value that has a lease, and waits only for this instance's changes. */
+    public <T> CompletionStage<T> readAfterChanges(Supplier<CompletionStage<T>> read, Supplier<T> otherwise) {
+        if (lateChanges.get() != 0) {
+            return CompletableFuture.completedFuture(otherwise.get());
+        }
+        var begun = read.get();
+        return outage == null || store().retention() != Retention.NONE
+                ? begun
+                : store().endsWithin(begun, OWN_CHANGES_NANOS)
+                        .thenCompose(hasEnded -> hasEnded ? begun : leave(begun, lateChanges, otherwise));
+    }
+
+    /** Limits the wait for a further step of a read, such as its fill. */
+    public <T> CompletionStage<T> limit(CompletionStage<T> step, T otherwise) {
+        return limitsReads() ? limitAlways(step, otherwise) : step;
+    }
+
+    /** Limits a wait whatever the settings are, as a transaction needs that holds its connection. After one wait in vain, no call waits. */
+    public <T> CompletionStage<T> limitAlways(CompletionStage<T> step, T otherwise) {
+        if (step.toCompletableFuture().isDone()) {
+            return step;
+        }
+        var noted = step.whenComplete((result, failure) -> note(failure));
+        return state() == State.AVAILABLE
+                ? awaitCluster(noted, () -> otherwise)
+                : CompletableFuture.completedFuture(otherwise);
+    }
+
+    private <T> CompletionStage<T> awaitCluster(CompletionStage<T> operation, Supplier<T> otherwise) {
+        return awaitCluster(
+                operation, otherwise, connection.isFirst && !store().hasLostLease() ? FIRST_WAIT_LIMITS : 1);
+    }
+
+    private <T> CompletionStage<T> awaitCluster(CompletionStage<T> operation, Supplier<T> otherwise, int limits) {
+        if (operation.toCompletableFuture().isDone()) {
+            if (connection.isFirst) {
+                connection.isFirst = false;
+            }
+            return operation;
+        }
+        return store().endsWithin(operation, CLUSTER_NANOS).thenCompose(hasEnded -> {
+            if (hasEnded
+                    || connection.isAnswerCertain.getAsBoolean()
+                    || (limits > 1 && connection.isUntroubled.getAsBoolean())) {
+                return awaitCluster(operation, otherwise, limits - 1);
+            }
+            connection.isFirst = false;
+            return leave(operation, late(), otherwise);
+        });
+    }
+
+    /** Counts an operation as late until it ends. */
+    private static <T> CompletionStage<T> leave(
+            CompletionStage<T> operation, AtomicInteger late, Supplier<T> otherwise) {
+        late.incrementAndGet();
+        operation.whenComplete((result, failure) -> late.decrementAndGet());
+        return CompletableFuture.completedFuture(otherwise.get());
+    }
+}

@@ -1,0 +1,36 @@
+package io.concord.cache.adapter;
+
+import io.concord.jcache.api.CacheTransaction;
+import io.concord.jcache.api.ResultPolicy;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+
+/** The changes of a transaction, as an adapter sees them. The engine's own {@link CacheTransaction.Changes} implement this. */
+public interface ChangedCaches {
+    /** Returns the policy of each cache that has a change. */
+    List<ResultPolicy> policies();
+
+    /** Returns whether {@link CacheTransaction#settle} would send changes now. */
+    boolean needsSettling();
+
+    /** Like {@link CacheTransaction#announce}, but fails in an outage. */
+    CompletionStage<?> announceOrFail();
+
+    /**
+     * Announces the changes, and completes when the database may commit. With {@code on-unavailable=rollback}, it fails unless the cluster has
+     * the announcement. Otherwise it completes within half a second, because the transaction holds its connection and its locks.
+     */
+    CompletionStage<?> whenCommittable();
+
+    static CompletionStage<?> whenCommittable(CacheTransaction transaction) {
+        return transaction.changes() instanceof ChangedCaches changed
+                ? changed.whenCommittable()
+                : transaction.announce();
+    }
+
+    /** Declares that the transaction has written nothing, so that its rollback need not drop its loads. */
+    void keepLoads();
+
+    /** Drops the loaded values that only this transaction may use, because its calls read from another snapshot from now on. */
+    void forgetPrivateLoads();
+}

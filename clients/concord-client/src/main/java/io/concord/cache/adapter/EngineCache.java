@@ -1,0 +1,89 @@
+package io.concord.cache.adapter;
+
+import io.concord.jcache.api.CachedResults;
+import io.concord.jcache.api.CallContext;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A cache of the engine with all that Concord's own adapters need. {@link CachedResults} is released, so new abilities are declared here.
+ * Thread-safe.
+ */
+public interface EngineCache extends CachedResults {
+    /** Call it once, when an adapter opens its cache. An implementation of the application gets none of the further abilities. */
+    static EngineCache of(CachedResults results) {
+        return results instanceof EngineCache own ? own : new ForwardingCache(results);
+    }
+
+    @Override
+    EngineCache in(CallContext call);
+
+    @Override
+    EngineCache forDirectPuts();
+
+    /** Returns a view whose reads with a loader never {@linkplain #claimRefresh refresh} a value. */
+    EngineCache withoutRefreshes();
+
+    /** Returns a view whose reads with a loader wait at most this long for the loads of other callers, and then load themselves. */
+    EngineCache waitingAtMost(Duration limit);
+
+    /** Returns whether the cache has {@code preset=shared}. The application then relies on each put, so a put that is not stored must throw. */
+    boolean hasSharedPreset();
+
+    /** Evicts a key after its adapter has refused a put. With {@code preset=shared}, an earlier put stays. */
+    CompletionStage<?> evictLoad(Object key);
+
+    /** Returns whether the cache has local values and {@code put-after-miss=load}. */
+    boolean putAfterMissIsLoad();
+
+    /** Returns whether the cache has local values and {@code refresh-after}. */
+    boolean refreshes();
+
+    /** Returns null if each hit must go through {@link #get}, as with shared values. */
+    @Nullable LocalHits localHits();
+
+    /** Returns null for a cache with shared values. */
+    @Nullable LocalEntries localEntries();
+
+    /** Returns the valid value. That counts as a read only if the memory alone cannot tell, as in a transaction or an outage. */
+    @Nullable Object peek(Object key);
+
+    /** Reads several keys, and runs the loader on this thread for the missing ones. Counts neither reads nor loads. */
+    <K, V> Map<K, V> getAll(Set<K> keys, Function<Set<K>, Map<K, V>> loader);
+
+    /**
+     * For an adapter that runs its loads itself. Call it after a hit that did not come from {@link LocalHits}. Returns null unless this
+     * caller must refresh the value.
+     */
+    @Nullable Refresh claimRefresh(Object key);
+
+    /**
+     * Shows the engine the result of a cached method, even if it is never stored. Such results tell whether a local cache has the only
+     * copy of its data.
+     *
+     * @param result in the form in which a put would store it; null if a put would store nothing
+     * @param stamp of the miss
+     */
+    void returned(Object key, @Nullable Object result, long stamp);
+
+    /** Like {@link #putIfAbsent(Object, Object)}, but drops a local value at once if its key has changed after the stamp. */
+    CompletionStage<@Nullable Object> putIfAbsent(Object key, Object value, long stamp);
+
+    /**
+     * Lets the transaction of the call evict a key at its end. Until then, the transaction does not use the cached value. Neither the
+     * cache's writer nor its statistics see this eviction.
+     *
+     * @param key null for all keys
+     */
+    void evictAtEnd(@Nullable Object key);
+
+    /** Like {@link #whenReady}, but also completes when a read would stop waiting. */
+    CompletionStage<?> whenReadyOrLate();
+
+    /** Completes when the cache can announce a change. Asks the cluster unless this instance has a lease for the cache. Fails in an outage. */
+    CompletionStage<?> whenReachable();
+}

@@ -1,0 +1,60 @@
+package io.concord.cache.adapter;
+
+import io.concord.jcache.api.ConcordCache;
+import io.concord.jcache.api.ConcordCaches;
+import io.concord.jcache.api.Outage;
+import java.lang.reflect.Type;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import javax.cache.Cache;
+import javax.cache.CacheManager;
+import javax.cache.configuration.Configuration;
+
+/** A cache manager of the client with all that Concord's own adapters need. Thread-safe. */
+public interface EngineManager extends DirectCache.Source {
+    /** The manager unwraps to this. If it returned itself, a proxy of CDI would return the proxy instead. */
+    record Handle(EngineManager manager) {}
+
+    /** Throws an {@link IllegalArgumentException} for the manager of another provider. */
+    static EngineManager of(CacheManager manager) {
+        return manager.unwrap(Handle.class).manager();
+    }
+
+    /** Returns the object that an adapter keeps for all its caches of a manager. The manager may know of an outage already. */
+    static Outage outageOf(ConcordCaches manager) {
+        return manager instanceof EngineManager own ? own.outageForAdapter() : new Outage(manager::pingAsync);
+    }
+
+    Outage outageForAdapter();
+
+    /** Throws if a cache with these settings could not open. */
+    void checkDefaults(Map<String, String> settings);
+
+    /** Creates a cache that knows the settings from its beginning, as its near cache needs. */
+    Cache<Object, Object> createCache(
+            String name, Configuration<Object, Object> configuration, Map<String, String> settings);
+
+    /**
+     * Opens a local cache with the settings of the application's builder. They override all defaults, and yield to the properties that
+     * name the cache. A cache that a framework has opened loses its local values. After a further builder, the next view has values
+     * of its own, and the earlier views keep theirs.
+     *
+     * @throws IllegalStateException if a property shares the values of the cache
+     */
+    ConcordCache<Object, Object> openLocal(String name, Map<String, String> settings);
+
+    /**
+     * Notes that cached methods fill a cache, so that JCache's own calls can see their values. Returns whether those values are local. The
+     * manager then opens the cache by reference if {@code cache-names} declares it; otherwise the caller should create it by reference.
+     */
+    boolean declareForMethods(String name);
+
+    /**
+     * Lets all caches of the manager that have {@code preset=shared} serialize the types that cached methods declare. A repeated call with
+     * an equal supplier is cheap.
+     *
+     * @param types runs on any thread when a cache first needs it, so it must not use the application's container
+     */
+    void declareTypes(Supplier<List<Type>> types);
+}

@@ -1,0 +1,263 @@
+package io.concord.cache.adapter;
+
+import io.concord.jcache.api.CachedResults;
+import io.concord.jcache.api.CallContext;
+import io.concord.jcache.api.HitVerifier;
+import io.concord.jcache.api.LocalState;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Passes each call to another cache, as the base of a decorator. If that cache is no {@link EngineCache}, its released methods stand in for
+ * the further ones.
+ */
+public class ForwardingCache implements EngineCache {
+    private final CachedResults target;
+    private final @Nullable EngineCache engine;
+
+    protected ForwardingCache(CachedResults target) {
+        this.target = target;
+        this.engine = target instanceof EngineCache own ? own : null;
+    }
+
+    /** Returns this decorator around another view of its cache. */
+    protected EngineCache around(CachedResults view) {
+        return new ForwardingCache(view);
+    }
+
+    @Override
+    public EngineCache in(CallContext call) {
+        return around(target.in(call));
+    }
+
+    @Override
+    public EngineCache forDirectPuts() {
+        return around(target.forDirectPuts());
+    }
+
+    @Override
+    public EngineCache withoutRefreshes() {
+        return engine == null ? this : around(engine.withoutRefreshes());
+    }
+
+    @Override
+    public EngineCache waitingAtMost(Duration limit) {
+        return engine == null ? this : around(engine.waitingAtMost(limit));
+    }
+
+    @Override
+    public boolean hasSharedPreset() {
+        return engine != null && engine.hasSharedPreset();
+    }
+
+    @Override
+    public boolean putAfterMissIsLoad() {
+        return engine != null && engine.putAfterMissIsLoad();
+    }
+
+    @Override
+    public boolean refreshes() {
+        return engine != null && engine.refreshes();
+    }
+
+    @Override
+    public @Nullable LocalHits localHits() {
+        return engine == null ? null : engine.localHits();
+    }
+
+    @Override
+    public @Nullable LocalEntries localEntries() {
+        return engine == null ? null : engine.localEntries();
+    }
+
+    @Override
+    public @Nullable Object peek(Object key) {
+        return engine == null ? get(key) : engine.peek(key);
+    }
+
+    @Override
+    public <K, V> Map<K, V> getAll(Set<K> keys, Function<Set<K>, Map<K, V>> loader) {
+        return engine == null ? loader.apply(keys) : engine.getAll(keys, loader);
+    }
+
+    @Override
+    public @Nullable Refresh claimRefresh(Object key) {
+        return engine == null ? null : engine.claimRefresh(key);
+    }
+
+    @Override
+    public void returned(Object key, @Nullable Object result, long stamp) {
+        if (engine != null) {
+            engine.returned(key, result, stamp);
+        }
+    }
+
+    @Override
+    public CompletionStage<@Nullable Object> putIfAbsent(Object key, Object value, long stamp) {
+        return engine == null ? putIfAbsent(key, value) : engine.putIfAbsent(key, value, stamp);
+    }
+
+    @Override
+    public CompletionStage<?> evictLoad(Object key) {
+        return engine == null ? evict(key) : engine.evictLoad(key);
+    }
+
+    @Override
+    public void evictAtEnd(@Nullable Object key) {
+        if (engine != null) {
+            engine.evictAtEnd(key);
+        }
+    }
+
+    @Override
+    public CompletionStage<?> whenReadyOrLate() {
+        return engine == null ? whenReady() : engine.whenReadyOrLate();
+    }
+
+    @Override
+    public CompletionStage<?> whenReachable() {
+        return engine == null ? whenReady() : engine.whenReachable();
+    }
+
+    @Override
+    public boolean keepsEntries() {
+        return target.keepsEntries();
+    }
+
+    @Override
+    public HitVerifier verifier() {
+        return target.verifier();
+    }
+
+    @Override
+    public Optional<LocalState> localState() {
+        return target.localState();
+    }
+
+    @Override
+    public boolean isLocal() {
+        return target.isLocal();
+    }
+
+    @Override
+    public CompletionStage<?> whenReady() {
+        return target.whenReady();
+    }
+
+    @Override
+    public @Nullable Object get(Object key) {
+        return target.get(key);
+    }
+
+    @Override
+    public Object get(Object key, Supplier<Object> loader) {
+        return target.get(key, loader);
+    }
+
+    @Override
+    public CompletionStage<@Nullable Object> getAsync(Object key) {
+        return target.getAsync(key);
+    }
+
+    @Override
+    public CompletionStage<Object> getAsync(Object key, Supplier<CompletionStage<Object>> loader, Executor executor) {
+        return target.getAsync(key, loader, executor);
+    }
+
+    @Override
+    public void countLoad(long sinceNanos) {
+        target.countLoad(sinceNanos);
+    }
+
+    @Override
+    public long stamp() {
+        return target.stamp();
+    }
+
+    @Override
+    public long stampAt(long nanos) {
+        return target.stampAt(nanos);
+    }
+
+    @Override
+    public CompletionStage<?> refreshStamp() {
+        return target.refreshStamp();
+    }
+
+    @Override
+    public Supplier<@Nullable Object> snapshotKey(Object key) {
+        return target.snapshotKey(key);
+    }
+
+    @Override
+    public Supplier<@Nullable Object> snapshotValue(Object value) {
+        return target.snapshotValue(value);
+    }
+
+    @Override
+    public CompletionStage<?> fill(Object key, Object value, long stamp) {
+        return target.fill(key, value, stamp);
+    }
+
+    @Override
+    public CompletionStage<?> fillOrEvict(Object key, Object value, long stamp) {
+        return target.fillOrEvict(key, value, stamp);
+    }
+
+    @Override
+    public CompletionStage<?> put(Object key, Object value, Set<String> tags) {
+        return target.put(key, value, tags);
+    }
+
+    @Override
+    public CompletionStage<?> put(Object key, Object value, Set<String> tags, long stamp) {
+        return target.put(key, value, tags, stamp);
+    }
+
+    @Override
+    public CompletionStage<@Nullable Object> putIfAbsent(Object key, Object value) {
+        return target.putIfAbsent(key, value);
+    }
+
+    @Override
+    public CompletionStage<Boolean> evict(Object key) {
+        return target.evict(key);
+    }
+
+    @Override
+    public CompletionStage<Boolean> clear() {
+        return target.clear();
+    }
+
+    @Override
+    public void expectChange(@Nullable Object key, boolean isCertain) {
+        target.expectChange(key, isCertain);
+    }
+
+    @Override
+    public CompletionStage<?> beforeTagEviction() {
+        return target.beforeTagEviction();
+    }
+
+    @Override
+    public void repeatTagEviction(String tag) {
+        target.repeatTagEviction(tag);
+    }
+
+    @Override
+    public void evictTagLater(String tag) {
+        target.evictTagLater(tag);
+    }
+
+    @Override
+    public CompletionStage<?> flush() {
+        return target.flush();
+    }
+}

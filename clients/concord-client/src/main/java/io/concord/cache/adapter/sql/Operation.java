@@ -1,0 +1,16 @@
+package io.concord.cache.adapter.sql;
+
+/** A kind of write. Each counts as the ones before it, too. */
+public enum Operation {
+    INSERT,
+    UPDATE,
+    DELETE;
+
+    public boolean includes(Operation other) {
+        return compareTo(other) >= 0;
+    }
+
+    public static Operation max(Operation one, Operation other) {
+        return one.includes(other) ? one : other;
+    }
+}

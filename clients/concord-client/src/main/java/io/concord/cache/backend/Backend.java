@@ -1,0 +1,290 @@
+package io.concord.cache.backend;
+
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+
+/** The cluster and the clock, as the engine sees them. No method blocks. */
+public interface Backend extends Relay.Store {
+    /** Returns the name of the cache, for messages. */
+    default String name() {
+        return "";
+    }
+
+    /** Returns the stamp for a load that begins now; 0 if the cluster has no stamps. */
+    long stamp();
+
+    /** Returns the stamp for a load whose data can be as old as this {@link System#nanoTime}. */
+    long stampAt(long nanos);
+
+    /** Returns the stamp at which this client has created the cache, or 0. The cluster counts that as a change, but none came before. */
+    default long createdStamp() {
+        return 0;
+    }
+
+    /** Completes when {@link #stamp} includes the changes that a read has just seen. Never fails. */
+    default CompletionStage<?> afterMiss() {
+        return Stages.DONE;
+    }
+
+    /** Completes when a request starts on the calling thread. Never fails. */
+    default CompletionStage<?> whenOpen() {
+        return Stages.DONE;
+    }
+
+    /** Counts a read that has not asked the cluster, because of an outage. */
+    default void skipped() {}
+
+    /** Like {@link #whenOpen}, but also waits until {@link #relay} is current. Fails in an outage. */
+    default CompletionStage<?> whenRouted() {
+        return Stages.DONE;
+    }
+
+    /** Is equal for the stores whose writes can share a batch. */
+    Object connection();
+
+    /** Runs a step. Completes when its writes have ended, with whether the cluster has applied them at one instant. */
+    CompletionStage<Boolean> atomically(Runnable step);
+
+    /** Returns false if each change must act at once and exactly once, as a cache's writer demands. */
+    default boolean allowsDelay() {
+        return true;
+    }
+
+    /** Returns whether the application accepts that entries go without its asking. */
+    default boolean mayLoseEntries() {
+        return true;
+    }
+
+    default Retention retention() {
+        return Retention.NONE;
+    }
+
+    /** Counts the removals that have happened only after their batch. */
+    default long lateRemovals() {
+        return 0;
+    }
+
+    /** Returns whether the values stay in this instance now. */
+    default boolean isLocal() {
+        return false;
+    }
+
+    /** Returns whether the values are local, and may answer now. */
+    default boolean isLeased() {
+        return false;
+    }
+
+    /** Returns whether the values are local, and lack a lease although the cluster has answered before. */
+    default boolean hasLostLease() {
+        return false;
+    }
+
+    /** Returns whether a change that begins now acts in this instance before the cluster answers. */
+    default boolean appliesAtOnce(Scope scope) {
+        return false;
+    }
+
+    /** Completes when the evictions that wait for a lease now have started or failed. */
+    default CompletionStage<?> whenEvictionsStarted() {
+        return Stages.DONE;
+    }
+
+    default boolean hasLoaderOrWriter() {
+        return false;
+    }
+
+    /** Like {@link #forget}, for a change that the cluster gets later. */
+    default void forgetUnsent(Scope scope) {
+        forget(scope);
+    }
+
+    /** Drops the local values that have exactly this name, or all. No other instance learns of it. */
+    default void dropLocally(Scope scope) {}
+
+    /** Returns whether the caller of a load may continue before its value is stored. */
+    boolean fillsInBackground();
+
+    /** Sends the fills that wait in the background, because a caller now needs one. */
+    default void flushFills() {}
+
+    /** Returns whether reads answer from memory during an outage, and loaded values are kept. */
+    default boolean servesStale() {
+        return false;
+    }
+
+    /** Drops this instance's own values at once. It precedes each change, which may not reach the cluster. */
+    default void forget(Scope scope) {}
+
+    long nanoTime();
+
+    /** Runs a short task after a delay. Returns its cancellation. */
+    Runnable after(long nanos, Runnable task);
+
+    /** Completes with true when the stage ends, or with false when the time is over. */
+    default CompletionStage<Boolean> endsWithin(CompletionStage<?> stage, long nanos) {
+        var ended = new CompletableFuture<Boolean>();
+        var alarm = after(nanos, () -> ended.complete(false));
+        stage.whenComplete((done, failure) -> {
+            alarm.run();
+            ended.complete(true);
+        });
+        return ended;
+    }
+
+    /** Counts a call that began at this {@link System#nanoTime}. */
+    void count(boolean hit, long sinceNanos);
+
+    /** Notes for operators why a loaded value was not stored. */
+    default void notStored(Throwable failure) {}
+
+    default void notRead(Throwable failure) {}
+
+    /** Clears the cache for the application. Completes with whether there were entries. */
+    CompletionStage<Boolean> clear();
+
+    /** Removes entries without the cache's writer and statistics. Spares the puts if the cache has {@link Retention#PUTS}. */
+    CompletionStage<?> discard(Scope scope);
+
+    default CompletionStage<?> discardWithPuts(Scope scope) {
+        return discard(scope);
+    }
+
+    /** One entry, as one call uses it. */
+    interface EntrySlot {
+        /** Returns the slot for a fill that may wait for further fills. */
+        default EntrySlot inBackground() {
+            return this;
+        }
+
+        /** Returns the key as the application knows it. */
+        Object key();
+
+        Scope scope();
+
+        /** Is equal only for slots of equal keys. */
+        default Object identity() {
+            return scope();
+        }
+
+        /** Is equal for slots that can share a load. */
+        default Object loadKey() {
+            return identity();
+        }
+
+        /** Returns whether each equal key has the same scope. */
+        default boolean isExact() {
+            return true;
+        }
+
+        /** Returns whether a read would find a local value. */
+        default boolean isInMemory() {
+            return false;
+        }
+
+        /** Returns whether a local cache has applied an invalidation of this key after the stamp. Tags do not count. */
+        default boolean isInvalidatedSince(long stamp) {
+            return false;
+        }
+
+        /** Returns whether the loader must run before the call returns, because the caller's thread does not wait. */
+        default boolean loadsAtOnce() {
+            return false;
+        }
+
+        /** Returns a value that may be old, and counts that. Only if the store {@link #servesStale}. */
+        default @Nullable Object stale() {
+            return null;
+        }
+
+        /** Returns the executor of the application's code. */
+        Executor caller();
+
+        /** Returns false once the caller was interrupted. */
+        boolean isAwaited();
+
+        CompletionStage<ReadResult> read();
+
+        /** Like {@link #read}, but misses a loaded value. Only a cache with {@link Retention#PUTS} can tell a put. */
+        default CompletionStage<ReadResult> readPut() {
+            return read().thenApply(ignored -> new ReadResult(null, LoadOwner.UNDECIDED));
+        }
+
+        /** Reads the entry, and claims its load if it is missing. */
+        CompletionStage<ReadResult> claim(long loader, int millis);
+
+        /** Like {@link #claim}, while another instance loads. The cluster has counted this call's miss already. */
+        default CompletionStage<ReadResult> claimAgain(long loader, int millis) {
+            return claim(loader, millis);
+        }
+
+        CompletionStage<?> release(long loader);
+
+        /** Stores a loaded value. It replaces an existing one only with {@code replacing}. */
+        CompletionStage<FillResult> fill(Object value, Set<String> tags, long stamp, boolean replacing);
+
+        /** Stores a change, whatever has happened to the key before. */
+        CompletionStage<?> put(Object value, Set<String> tags);
+
+        /** Takes the value as it is now, to store it later. Throws if it cannot be stored. */
+        Held hold(Object value, Set<String> tags);
+
+        CompletionStage<Boolean> remove();
+    }
+
+    /** Who may load a missing value. */
+    enum LoadOwner {
+        THIS_CALLER,
+        /** Each instance loads for itself. */
+        EACH_INSTANCE,
+        OTHER_CALLER,
+        UNDECIDED,
+        /** The cluster did not answer. */
+        OFFLINE
+    }
+
+    /** The result of a read. The value is null for a miss. */
+    record ReadResult(@Nullable Object value, LoadOwner loadOwner) {}
+
+    /** The result of a fill, with the value that the cache has instead, if any */
+    record FillResult(boolean stored, @Nullable Object existing) {
+        public static final FillResult NOTHING = new FillResult(false, null);
+    }
+
+    /** The value of a change, which the cache does not have yet. */
+    interface Put {
+        /** The stamp of a put that replaces whatever was before it. */
+        long ANY_TIME = -1;
+
+        long CHANGED = 0;
+
+        /** Returns whether other instances may keep a value that equals this one. */
+        default boolean sparesEqualValues() {
+            return false;
+        }
+
+        /** Evicts the key everywhere. Completes with the stamp of that eviction, or {@link #CHANGED} if it was not the first since. */
+        CompletionStage<Long> evict(long since);
+
+        /** Like {@link #evict}, for a put that is certain to {@link #store}. A local value need not wait for the other instances. */
+        default CompletionStage<Long> evictToStore(long since) {
+            return evict(since);
+        }
+
+        /** Stores the value, unless the key has changed after the stamp of {@link #evict}. */
+        CompletionStage<?> store(long stamp);
+    }
+
+    /** A value that its transaction can read before the cache has it. */
+    interface Held extends Put {
+        Set<String> tags();
+
+        /** Returns the value as a hit would; null if it cannot be read. */
+        @Nullable Object read();
+
+        /** Completes with whether neither the key nor a tag has changed after the stamp. */
+        CompletionStage<Boolean> isUnchangedSince(long stamp);
+    }
+}

@@ -1,0 +1,19 @@
+package io.concord.cache.backend;
+
+/** The mark on a local value that one caller is loading it again. All other callers get the present value meanwhile. */
+public interface RefreshClaim {
+    /** Returns the present value in its stored form. It was valid after {@link #stamp} was taken. */
+    Object value();
+
+    /** Returns the stamp for the fill. */
+    long stamp();
+
+    /** Drops the present value, unless a fill has replaced it. */
+    void succeed();
+
+    /** Keeps the present value. The next refresh is due after another {@code refresh-after}. */
+    void postpone();
+
+    /** Keeps the present value, and leaves the refresh to the next caller. */
+    void cancel();
+}

@@ -1,0 +1,48 @@
+package io.concord.cache.backend;
+
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/** Sends the evictions of a manager's relayed caches as notices, which need no commit. No method blocks. */
+public interface Relay {
+    /** For more keys of a cache in one notice, the other instances drop all. */
+    int KEYS_MAX = 4_096;
+
+    /** Tells the leader the changes that follow a commit, until {@link #atomically} ends the announcement. */
+    Announcement announce(List<PlannedEviction> changes);
+
+    /** Like {@link #announce}, but the announcement has arrived only when no instance has or stores these entries. */
+    Announcement block(List<PlannedEviction> changes);
+
+    /** Like {@link #block}, before a commit. A busy writer does not wait for the instances again after that commit. */
+    Announcement blockForCommit(List<PlannedEviction> changes);
+
+    /**
+     * Runs a step, and sends its evictions as one notice. That ends the announcements.
+     *
+     * @return completes when the evictions have ended, with whether all instances have applied them at one instant; never fails
+     */
+    CompletionStage<Boolean> atomically(Runnable step, List<Announcement> ended);
+
+    /** The entries of a cache. */
+    interface Store {
+        /** Returns the relay if the evictions of entries go as notices now; null if they go through the log. */
+        default @Nullable Relay relay() {
+            return null;
+        }
+    }
+
+    /**
+     * A change that follows a commit.
+     *
+     * @param isCertain if false, the entries stay in use. They are evicted only if this instance dies before the end
+     */
+    record PlannedEviction(Store store, Scope scope, boolean isCertain) {}
+
+    /** The open announcement of one call or transaction. */
+    interface Announcement {
+        /** Completes when the death of this instance cannot lose it any more. Fails in an outage. */
+        CompletionStage<?> arrived();
+    }
+}

@@ -1,0 +1,98 @@
+package io.concord.cache.cluster;
+
+import io.concord.cache.backend.Caller;
+import io.concord.cache.backend.Stages;
+import io.concord.core.model.CacheKeys;
+import io.concord.core.model.CacheTags;
+import io.concord.core.model.Entry;
+import io.concord.core.model.Key;
+import io.concord.core.model.KeyRange;
+import io.concord.core.model.Limits;
+import io.concord.core.model.Precondition;
+import io.concord.core.operation.DataOperation;
+import io.concord.core.operation.DataOutcome;
+import io.concord.core.operation.Refusal;
+import io.concord.core.protocol.batch.BatchOperation;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Removes the loaded entries of a cache, and spares those that were put. A transaction repeats its evictions at its end, and evicts its
+ * loads after a rollback. By then, another caller's put can be the only copy of some data. An entry of unknown origin
+ * is removed, too, because it can be the stale load of an earlier client. Thread-safe.
+ */
+final class LoadedEntries {
+
+    private static final int PAGE_ENTRIES = 256;
+
+    private final EntryStore<?, ?> store;
+    private final EntryStore.Access<?, ?> access;
+    private final AtomicLong lateRemovals = new AtomicLong();
+
+    LoadedEntries(CacheEntries<?, ?> entries, Caller steps) {
+        this.store = entries.store();
+        this.access = entries.on(steps);
+    }
+
+    /** Returns the tags of a put. */
+    static Set<String> marked(Set<String> tags) {
+        if (tags.size() == Limits.TAGS_MAX) {
+            throw new IllegalArgumentException(
+                    "a put has " + tags.size() + " tags, but preset=shared needs one for itself; remove a tag");
+        }
+        var all = new HashSet<>(tags);
+        all.add(CacheTags.PUT.text());
+        return all;
+    }
+
+    /** Counts the removals that have needed a second request, and so have missed their batch. */
+    long lateRemovals() {
+        return lateRemovals.get();
+    }
+
+    /** Also refuses the loads of the key that are under way. The first request starts on this thread. */
+    CompletionStage<Boolean> remove(Key name) {
+        return remove(name, Precondition.absent());
+    }
+
+    private CompletionStage<Boolean> remove(Key name, Precondition expected) {
+        var delete = new DataOperation.Delete(store.at(name), expected, true);
+        return access.write(delete, () -> store.near().invalidate(name), outcome -> outcome)
+                .thenCompose(outcome -> outcome instanceof Refusal.PreconditionFailed failed
+                        ? failed.current().map(this::removeIfLoaded).orElseGet(() -> remove(name))
+                        : Stages.DONE);
+    }
+
+    private CompletionStage<Boolean> removeIfLoaded(Entry entry) {
+        if (CacheTags.isPut(entry)) {
+            return Stages.DONE;
+        }
+        lateRemovals.incrementAndGet();
+        return remove(entry.key(), Precondition.revisionIn(entry.revision()));
+    }
+
+    /** First refuses all loads under way, because the list of the entries lacks them. */
+    CompletionStage<Boolean> removeAll(KeyRange range) {
+        return access.deleteAll(CacheKeys.LOCAL_VALUES, true).thenCompose(refused -> removeAfter(range, null));
+    }
+
+    private CompletionStage<Boolean> removeAfter(KeyRange range, @Nullable Key last) {
+        return store.connection()
+                .read(new BatchOperation.Scan(store.namespace(), range, last, PAGE_ENTRIES, false, false))
+                .thenCompose(reply -> {
+                    var page = (DataOutcome.Listed) reply.outcome();
+                    var all = page.entries();
+                    return Pipeline.each(
+                                    all.stream()
+                                            .filter(entry -> CacheKeys.contains(entry.key()))
+                                            .toList(),
+                                    this::removeIfLoaded)
+                            .thenCompose(done -> page.more()
+                                    ? removeAfter(range, all.get(all.size() - 1).key())
+                                    : Stages.DONE);
+                });
+    }
+}

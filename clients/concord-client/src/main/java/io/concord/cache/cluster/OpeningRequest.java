@@ -1,0 +1,216 @@
+package io.concord.cache.cluster;
+
+import io.concord.cache.setup.CacheSetup;
+import io.concord.core.model.Evictable;
+import io.concord.core.model.Namespace;
+import io.concord.core.operation.DataOperation;
+import io.concord.core.operation.DataOperation.OpenCache;
+import io.concord.core.operation.DataOutcome;
+import io.concord.core.operation.Reply;
+import io.concord.core.protocol.ErrorCode;
+import io.concord.jcache.api.Eviction;
+import io.concord.jcache.api.RefusedException;
+import io.concord.transport.StoreConnection;
+import java.lang.System.Logger.Level;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends the eviction settings of a cache to the cluster, which creates the namespace if it is missing. If the cluster is too old
+ * for the settings, or the token may not set them, the cache opens without them. Thread-safe.
+ */
+public final class OpeningRequest {
+    /** Applications configure the logger by this name. */
+    private static final System.Logger LOG = System.getLogger("io.concord.cache.operation.OpeningRequest");
+
+    private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    private final StoreConnection connection;
+    private final Namespace namespace;
+    private final Set<String> logged = ConcurrentHashMap.newKeySet();
+    private final AtomicLong retryAtNanos = new AtomicLong();
+    private volatile OpenCache wanted;
+    private volatile boolean expectsOwnLimits;
+    private volatile boolean loads;
+    private volatile boolean tooOld;
+    private volatile boolean awaitsUpgrade;
+    private volatile boolean createdBeforeUpgrade;
+    private volatile long createdStamp;
+
+    OpeningRequest(StoreConnection connection, Namespace namespace, Eviction eviction) {
+        this.connection = connection;
+        this.namespace = namespace;
+        this.wanted = request(namespace, eviction, Evictable.UNSET);
+        this.expectsOwnLimits = !eviction.equals(Eviction.UNSET);
+    }
+
+    private static OpenCache request(Namespace namespace, Eviction eviction, Evictable otherwise) {
+        return new OpenCache(
+                namespace,
+                eviction.evictable().map(Evictable::of).orElse(otherwise),
+                eviction.maxEntries(),
+                eviction.maxBytes());
+    }
+
+    /** Notes that the cache stores loaded values, so it needs stamps. */
+    void expectLoads() {
+        loads = true;
+        if (tooOld && !awaitsUpgrade) {
+            awaitUpgrade();
+        }
+    }
+
+    /** Returns the stamp at which this client has created the namespace; 0 if it has not. */
+    long createdStamp() {
+        return createdStamp;
+    }
+
+    /** Returns whether the settings let the cluster remove entries. */
+    boolean isEvictable() {
+        return wanted.evictable() == Evictable.YES || wanted.evictable() == Evictable.IF_EMPTY;
+    }
+
+    /** Takes new settings. Returns whether that changes the request. */
+    boolean use(CacheSetup setup) {
+        var before = wanted;
+        expectsOwnLimits = setup.expectsOwnLimits();
+        wanted = request(namespace, setup.eviction(), setup.evictableIfEmpty() ? Evictable.IF_EMPTY : Evictable.UNSET);
+        return !wanted.equals(before);
+    }
+
+    /** Completes once the namespace exists. */
+    CompletionStage<Void> send() {
+        return open(current())
+                .exceptionallyCompose(
+                        failure -> isTooOld(failure) ? create() : CompletableFuture.failedFuture(failure));
+    }
+
+    /**
+     * Resends settings that the cluster was too old for, at most every five seconds. Only a successful operation causes that, so a
+     * destroyed cache stays destroyed.
+     */
+    <R> CompletionStage<R> retryingAfter(CompletionStage<R> operation) {
+        if (!awaitsUpgrade) {
+            return operation;
+        }
+        return operation.thenApply(result -> {
+            long due = retryAtNanos.get();
+            long now = connection.nanoTime();
+            if (now - due >= 0 && retryAtNanos.compareAndSet(due, now + RETRY_NANOS)) {
+                open(current());
+            }
+            return result;
+        });
+    }
+
+    /** A namespace that this cache created has no data of an earlier release, even if it has entries by now. */
+    private OpenCache current() {
+        var open = wanted;
+        return createdBeforeUpgrade && open.evictable() == Evictable.IF_EMPTY
+                ? new OpenCache(open.namespace(), Evictable.YES, open.entriesMax(), open.bytesMax())
+                : open;
+    }
+
+    private CompletionStage<Void> open(OpenCache open) {
+        return connection
+                .write(open)
+                .thenAccept(reply -> opened(open, reply))
+                .exceptionallyCompose(failure -> open.hasSettings() && isRefused(failure, ErrorCode.FORBIDDEN)
+                        ? openWithoutSettings(open)
+                        : CompletableFuture.failedFuture(failure));
+    }
+
+    private CompletionStage<Void> openWithoutSettings(OpenCache refused) {
+        boolean evicts = refused.evictable() == Evictable.YES || refused.evictable() == Evictable.IF_EMPTY;
+        return open(new OpenCache(
+                        refused.namespace(),
+                        evicts ? Evictable.IF_EMPTY : Evictable.UNSET,
+                        Optional.empty(),
+                        Optional.empty()))
+                .thenRun(
+                        () -> logOnce(
+                                "is open without its eviction settings",
+                                "they need permission to write all keys of the namespace; grant it, or set them with 'concord namespace'"));
+    }
+
+    private void opened(OpenCache open, Reply reply) {
+        tooOld = false;
+        awaitsUpgrade = false;
+        createdBeforeUpgrade = false;
+        if (reply.outcome() instanceof DataOutcome.NamespaceReady ready) {
+            if (ready.created()) {
+                createdStamp = connection.stamp();
+            }
+            // A framework may have added its limits since this request was sent.
+            if (open.entriesMax().equals(wanted.entriesMax()) && open.bytesMax().equals(wanted.bytesMax())) {
+                compare("max-entries", open.entriesMax(), ready.settings().entriesMax());
+                compare("max-size", open.bytesMax(), ready.settings().bytesMax());
+            }
+        }
+    }
+
+    private void compare(String setting, Optional<Long> own, long inForce) {
+        if (own.isEmpty() && inForce > 0 && expectsOwnLimits) {
+            logOnce(
+                    "keeps a " + setting + " of " + inForce + " that this application does not set",
+                    "an operator, another application or an earlier start has set it. To remove it, run: concord namespace remove-limit "
+                            + forShell(namespace.name()) + " " + setting);
+        } else if (own.isPresent() && own.get() > 0 && own.get() != inForce) {
+            logOnce(
+                    "does not use its " + setting + " of " + own.get(),
+                    "the operator's limit of " + inForce + " overrides it; see 'concord namespace list'");
+        }
+    }
+
+    private static String forShell(String word) {
+        return word.matches("[\\w.:/-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+    }
+
+    private void awaitUpgrade() {
+        var evicts = wanted.hasSettings() || wanted.evictable() == Evictable.IF_EMPTY;
+        if (evicts || loads) {
+            retryAtNanos.set(connection.nanoTime() + RETRY_NANOS);
+            awaitsUpgrade = true;
+            logOnce(
+                    evicts
+                            ? "has no eviction and no size yet, and a slow load can undo a change"
+                            : "lets a slow load undo a change",
+                    "this ends after the cluster is upgraded and 'concord upgrade finish' has run");
+        }
+    }
+
+    private CompletionStage<Void> create() {
+        tooOld = true;
+        awaitUpgrade();
+        return connection
+                .write(new DataOperation.CreateNamespace(namespace, Optional.empty(), false))
+                .thenAccept(reply -> {
+                    if (reply.outcome() instanceof DataOutcome.NamespaceReady ready && ready.created()) {
+                        createdBeforeUpgrade = true;
+                    }
+                });
+    }
+
+    /** A server of an earlier release cannot decode the request. */
+    public static boolean isTooOld(Throwable failure) {
+        return isRefused(failure, ErrorCode.INVALID_REQUEST) || isRefused(failure, ErrorCode.UPGRADE_UNFINISHED);
+    }
+
+    public static boolean isRefused(@Nullable Throwable thrown, ErrorCode code) {
+        var failure = thrown instanceof CompletionException ? thrown.getCause() : thrown;
+        return failure instanceof RefusedException refused && refused.code().equals(code.code());
+    }
+
+    private void logOnce(String fact, String reason) {
+        if (logged.add(fact)) {
+            LOG.log(Level.WARNING, "cache '" + namespace + "' " + fact + ": " + reason);
+        }
+    }
+}

@@ -1,8 +1,0 @@
-/**
- * Finds the tables that SQL reads and writes, for Hibernate's cache and for {@code concord-jdbc}. This package is not API, and depends
- * only on the JDK.
- */
-@NullMarked
-package io.concord.cache.internal.sql;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,0 @@
-package io.concord.cache.operation;
-
-import io.concord.core.model.Tags;
-import io.concord.core.model.Value;
-
-/** The value and all tags that a write gives to an entry. */
-public record Content(Value value, Tags tags) {}

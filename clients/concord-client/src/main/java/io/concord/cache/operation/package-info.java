@@ -1,7 +1,0 @@
-/**
- * The requests to one cache's namespace in the cluster. Local values, shared values and JCache's operations all build on them.
- */
-@NullMarked
-package io.concord.cache.operation;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * The interfaces between the engine and the places that hold its values. The engine reaches the cluster and the clock only through them,
- * so a simulation can run it.
- */
-@NullMarked
-package io.concord.cache.store;
-
-import org.jspecify.annotations.NullMarked;

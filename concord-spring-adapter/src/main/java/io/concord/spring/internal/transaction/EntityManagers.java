@@ -1,0 +1,88 @@
+package io.concord.spring.internal.transaction;
+
+import io.concord.jcache.api.DataAge;
+import jakarta.persistence.EntityManager;
+import java.io.Serializable;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.DirectFieldAccessor;
+import org.springframework.orm.jpa.AbstractEntityManagerFactoryBean;
+import org.springframework.orm.jpa.EntityManagerHolder;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/**
+ * Notes in each {@code EntityManager} when it was opened. It returns entities of that age, also outside of a transaction. Loaded
+ * only if spring-orm and JPA are present.
+ *
+ * @param given the application's own initializer
+ */
+record EntityManagers(@Nullable Consumer<EntityManager> given) implements Consumer<EntityManager> {
+    private static final String OPENED = "io.concord.opened";
+
+    /** The value of that property. Hibernate accepts only serializable ones. */
+    static final class Opened implements Serializable {
+        private static final long serialVersionUID = 1;
+
+        final long nanos;
+        private transient @Nullable Map<Object, Object> attributes;
+
+        private Opened(long nanos) {
+            this.nanos = nanos;
+        }
+
+        Map<Object, Object> attributes() {
+            if (attributes == null) {
+                attributes = new ConcurrentHashMap<>();
+            }
+            return attributes;
+        }
+    }
+
+    /** Returns whether the bean is a factory of entity managers. */
+    @SuppressWarnings("unchecked")
+    static boolean watch(Object bean) {
+        if (!(bean instanceof AbstractEntityManagerFactoryBean factory)) {
+            return false;
+        }
+        var given = new DirectFieldAccessor(factory).getPropertyValue("entityManagerInitializer");
+        if (!(given instanceof EntityManagers)) {
+            factory.setEntityManagerInitializer(new EntityManagers((Consumer<EntityManager>) given));
+        }
+        return true;
+    }
+
+    @Override
+    public void accept(EntityManager opened) {
+        opened.setProperty(OPENED, new Opened(System.nanoTime()));
+        if (given != null) {
+            given.accept(opened);
+        }
+    }
+
+    /** Returns the oldest of the entity managers that Spring has bound to this thread; null if there is none. */
+    static @Nullable Opened oldest() {
+        Opened oldest = null;
+        for (var resource : TransactionSynchronizationManager.getResourceMap().values()) {
+            if (resource instanceof EntityManagerHolder holder) {
+                try {
+                    var opened = opened(holder.getEntityManager());
+                    oldest = oldest == null || opened.nanos - oldest.nanos < 0 ? opened : oldest;
+                } catch (IllegalStateException closedOrStateless) {
+                    // It has no entities.
+                }
+            }
+        }
+        return oldest;
+    }
+
+    private static Opened opened(EntityManager manager) {
+        if (manager.getProperties().get(OPENED) instanceof Opened known) {
+            return known;
+        }
+        var estimated = new Opened(DataAge.ofUnseenStart());
+        manager.setProperty(OPENED, estimated);
+        return estimated;
+    }
+}

@@ -1,0 +1,128 @@
+package io.concord.spring.internal.transaction;
+
+import io.concord.jcache.api.DataAge;
+import java.lang.System.Logger.Level;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.springframework.transaction.ConfigurableTransactionManager;
+import org.springframework.transaction.support.DefaultTransactionStatus;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/**
+ * The waits for the changes that one transaction has sent at its end. A dead instance makes them take seconds, so they follow the
+ * {@link ConnectionRelease}, unless the transaction has {@link ApplicationCallbacks}. Used by one thread at a time. Loaded only if
+ * spring-tx is present.
+ */
+public final class EvictionWaits {
+    /** Applications configure the logger by this name. */
+    private static final System.Logger LOG = System.getLogger("io.concord.spring.EvictionWaits");
+
+    /** Set from a transaction's last synchronization until its manager's listener runs. */
+    private static final ThreadLocal<@Nullable EvictionWaits> POSTPONED = new ThreadLocal<>();
+
+    private final List<Runnable> waits = new ArrayList<>();
+    private ObservedWait observed = ObservedWait.NONE;
+    private boolean mayThrow;
+    private boolean isLeftToAdvice;
+
+    /** Null until the database commits or rolls back, and for a manager that does not report that. */
+    private @Nullable Ending ending;
+
+    /** @param ofRollback the synchronizations, which Spring forgets before it reports a rollback to them; null for a commit */
+    private record Ending(
+            ConfigurableTransactionManager manager,
+            DefaultTransactionStatus status,
+            @Nullable List<?> ofRollback) {
+        boolean mayPostpone(boolean isLeftToAdvice) {
+            var synchronizations = TransactionSynchronizationManager.isSynchronizationActive()
+                    ? TransactionSynchronizationManager.getSynchronizations()
+                    : ofRollback;
+            return synchronizations != null
+                    && (isLeftToAdvice || ConnectionRelease.supports(manager, status))
+                    && !ApplicationCallbacks.anyIn(synchronizations)
+                    && !ApplicationCallbacks.anyIn(manager.getTransactionExecutionListeners());
+        }
+    }
+
+    /** Notes that the database ends the transaction now. The manager's listener must call {@link #afterEnd} later. */
+    void beforeEnd(ConfigurableTransactionManager manager, DefaultTransactionStatus status, boolean commits) {
+        ending = new Ending(manager, status, commits ? null : TransactionSynchronizationManager.getSynchronizations());
+    }
+
+    /** @param throwsFailure whether the wait throws if its change has failed */
+    void add(ObservedWait what, boolean throwsFailure, Runnable wait) {
+        waits.add(wait);
+        observed = observed.and(what);
+        mayThrow |= throwsFailure;
+    }
+
+    /** Decides anew each time, because a flush during the commit can register callbacks. */
+    void runUnlessPostponed() {
+        if (!waits.isEmpty() && (ending == null || !ending.mayPostpone(isLeftToAdvice))) {
+            run();
+        }
+    }
+
+    boolean hasApplicationListeners() {
+        return ending != null && ApplicationCallbacks.anyIn(ending.manager().getTransactionExecutionListeners());
+    }
+
+    /** Advice around the transaction needs no {@link ConnectionRelease}. It must call {@link #runPostponed}. */
+    public EvictionWaits leaveToAdvice() {
+        isLeftToAdvice = true;
+        return this;
+    }
+
+    void afterCompletion() {
+        if (!waits.isEmpty() && !isLeftToAdvice) {
+            POSTPONED.set(this);
+        }
+    }
+
+    /** Call it after the synchronizations of the thread's transaction. */
+    static void afterEnd() {
+        var postponed = POSTPONED.get();
+        if (postponed != null && postponed.ending != null) {
+            POSTPONED.set(null);
+            var ended = postponed.ending;
+            ConnectionRelease.thenRun(ended.manager(), ended.status(), postponed::runPostponed, postponed.mayThrow);
+        }
+    }
+
+    public void runPostponed() {
+        try {
+            run();
+        } catch (RuntimeException e) {
+            if (mayThrow) {
+                throw e;
+            }
+            LOG.log(Level.WARNING, "An eviction failed after its transaction; a cache may hold a stale value", e);
+        } finally {
+            DataAge.noteEnd();
+        }
+    }
+
+    private void run() {
+        var due = List.copyOf(waits);
+        var what = observed;
+        waits.clear();
+        observed = ObservedWait.NONE;
+        what.run(() -> runAll(due));
+    }
+
+    /** Each wait may report its own failure. */
+    private static void runAll(List<Runnable> due) {
+        var failures = new ArrayList<RuntimeException>();
+        for (var wait : due) {
+            try {
+                wait.run();
+            } catch (RuntimeException e) {
+                failures.add(e);
+            }
+        }
+        if (!failures.isEmpty()) {
+            throw failures.get(0);
+        }
+    }
+}

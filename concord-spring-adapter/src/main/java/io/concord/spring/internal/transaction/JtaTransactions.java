@@ -1,0 +1,159 @@
+package io.concord.spring.internal.transaction;
+
+import io.concord.jcache.api.CacheTransaction;
+import io.concord.jcache.api.CacheTransaction.Outcome;
+import io.concord.jcache.api.DataAge;
+import jakarta.transaction.RollbackException;
+import jakarta.transaction.Status;
+import jakarta.transaction.Synchronization;
+import jakarta.transaction.SystemException;
+import java.lang.System.Logger.Level;
+import java.lang.ref.WeakReference;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
+import org.springframework.transaction.jta.JtaTransactionManager;
+
+/** Ends a {@link CacheTransaction} with a JTA transaction that Spring has not begun. Loaded only if spring-tx and JTA are present. */
+final class JtaTransactions implements Synchronization {
+    /** Applications configure the logger by this name. */
+    private static final System.Logger LOG = System.getLogger("io.concord.spring.JtaTransactions");
+
+    // Justification: static, because a transaction belongs to its thread, whatever context the cache belongs to.
+    private static final List<WeakReference<JtaTransactionManager>> MANAGERS = new CopyOnWriteArrayList<>();
+    private static final Map<Object, JtaTransactions> JOINED = new ConcurrentHashMap<>();
+
+    final CacheTransaction changes = CacheTransaction.collecting(null);
+    final long beganNanos = DataAge.ofUnseenStart();
+
+    /** Whether the changes are announced. */
+    volatile boolean isCommitting;
+
+    private final Object key;
+    private volatile boolean ended;
+
+    private interface Registry {
+        void register(Synchronization callback) throws RollbackException, SystemException;
+    }
+
+    private JtaTransactions(Object key) {
+        this.key = key;
+    }
+
+    static boolean isManager(Object bean) {
+        return bean instanceof JtaTransactionManager;
+    }
+
+    /** Ignores a bean that is no JTA transaction manager. */
+    static void watch(Object bean) {
+        if (bean instanceof JtaTransactionManager manager) {
+            MANAGERS.removeIf(known -> known.refersTo(null));
+            if (MANAGERS.stream().noneMatch(known -> known.refersTo(manager))) {
+                MANAGERS.add(new WeakReference<>(manager));
+            }
+        }
+    }
+
+    /** Returns the transaction of this thread; null if it has none, or if it is too late to join it. */
+    static @Nullable JtaTransactions current() {
+        for (var known : MANAGERS) {
+            var manager = known.get();
+            try {
+                var joined = manager == null ? null : current(manager);
+                if (joined != null) {
+                    return joined;
+                }
+            } catch (RollbackException | SystemException | IllegalStateException e) {
+                LOG.log(Level.DEBUG, "The caches cannot join the JTA transaction", e);
+            }
+        }
+        return null;
+    }
+
+    private static @Nullable JtaTransactions current(JtaTransactionManager spring)
+            throws RollbackException, SystemException {
+        var registry = spring.getTransactionSynchronizationRegistry();
+        if (registry != null) {
+            return isOpen(registry.getTransactionStatus())
+                    ? join(registry.getTransactionKey(), registry::registerInterposedSynchronization)
+                    : null;
+        }
+        var manager = spring.getTransactionManager();
+        var transaction = manager == null ? null : manager.getTransaction();
+        return transaction != null && isOpen(transaction.getStatus())
+                ? join(transaction, transaction::registerSynchronization)
+                : null;
+    }
+
+    /** Returns whether this thread has a transaction that can no longer commit, for example after a timeout. */
+    static boolean isRollbackOnly() {
+        return !MANAGERS.isEmpty()
+                && MANAGERS.stream()
+                        .map(known -> status(known.get()))
+                        .anyMatch(status -> status == Status.STATUS_MARKED_ROLLBACK
+                                || status == Status.STATUS_ROLLING_BACK
+                                || status == Status.STATUS_ROLLEDBACK);
+    }
+
+    private static int status(@Nullable JtaTransactionManager spring) {
+        var registry = spring == null ? null : spring.getTransactionSynchronizationRegistry();
+        var manager = spring == null ? null : spring.getTransactionManager();
+        try {
+            if (registry != null) {
+                return registry.getTransactionStatus();
+            }
+            return manager == null ? Status.STATUS_NO_TRANSACTION : manager.getStatus();
+        } catch (SystemException | IllegalStateException e) {
+            LOG.log(Level.DEBUG, "The status of the JTA transaction is unknown", e);
+            return Status.STATUS_UNKNOWN;
+        }
+    }
+
+    private static boolean isOpen(int status) {
+        return status == Status.STATUS_ACTIVE || status == Status.STATUS_MARKED_ROLLBACK;
+    }
+
+    private static @Nullable JtaTransactions join(Object key, Registry registry)
+            throws RollbackException, SystemException {
+        var joined = JOINED.get(key);
+        if (joined == null) {
+            joined = new JtaTransactions(key);
+            registry.register(joined);
+            JOINED.put(key, joined);
+        }
+        // A timeout ends a transaction on another thread, at any moment.
+        if (joined.ended) {
+            JOINED.remove(key);
+            return null;
+        }
+        return joined;
+    }
+
+    /** A failure rolls the transaction back. */
+    @Override
+    public void beforeCompletion() {
+        ObservedWait.beforeCommit(changes).run(changes::beforeCommit);
+        CommitListeners.announce(changes);
+        isCommitting = true;
+    }
+
+    @Override
+    public void afterCompletion(int status) {
+        ended = true;
+        JOINED.remove(key);
+        var outcome = switch (status) {
+            case Status.STATUS_COMMITTED -> Outcome.COMMITTED;
+            // The answer to a commit in one phase can get lost.
+            case Status.STATUS_ROLLEDBACK -> isCommitting ? Outcome.UNKNOWN : Outcome.ROLLED_BACK;
+            default -> Outcome.UNKNOWN;
+        };
+        ObservedWait.of(changes)
+                .run(() -> changes.end(outcome, CompletableFuture::join)
+                        .toCompletableFuture()
+                        .join());
+        DataAge.noteEnd();
+    }
+}
