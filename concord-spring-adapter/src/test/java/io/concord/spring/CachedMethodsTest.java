@@ -56,7 +56,7 @@ class CachedMethodsTest {
     private final EmbeddedConcord store;
     private final Prices.Database database = new Prices.Database();
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
-    private final TransactionTemplate transactions = new TransactionTemplate(new NoResources());
+    private final TransactionTemplate transactions = new TransactionTemplate(new EmptyTransactions());
     private final LateStore late = new LateStore();
 
     /** The ways to get a cache manager. */

@@ -81,7 +81,7 @@ class ChangedResultsTest {
 
         for (var result : List.of(CHANGING, new Object())) {
             pages.save("old");
-            new TransactionTemplate(new NoResources()).execute(status -> pages.save(result));
+            new TransactionTemplate(new EmptyTransactions()).execute(status -> pages.save(result));
 
             assertThat(cache().get(1)).isNull();
         }
@@ -93,7 +93,7 @@ class ChangedResultsTest {
                 ConcordCacheManager.builder(client.manager()).transactionAware().build());
         pages.save("old");
 
-        new TransactionTemplate(new NoResources()).execute(status -> pages.save(CHANGING));
+        new TransactionTemplate(new EmptyTransactions()).execute(status -> pages.save(CHANGING));
 
         assertThat(cache().get(1)).isNull();
     }

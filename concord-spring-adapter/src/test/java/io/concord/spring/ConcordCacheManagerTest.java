@@ -154,7 +154,7 @@ class ConcordCacheManagerTest {
         books.clear();
         books.put("old", 1);
 
-        new TransactionTemplate(new NoResources()).executeWithoutResult(status -> {
+        new TransactionTemplate(new EmptyTransactions()).executeWithoutResult(status -> {
             books.put("new", 2);
             books.evict("old");
             assertThat(books.get("new")).isNull();
@@ -171,7 +171,7 @@ class ConcordCacheManagerTest {
         var books = cache(manager, "books");
         var later = new AtomicBoolean();
 
-        new TransactionTemplate(new NoResources()).executeWithoutResult(status -> {
+        new TransactionTemplate(new EmptyTransactions()).executeWithoutResult(status -> {
             books.put("unwritable", new Object());
             manager.evictTag("x".repeat(129));
             TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
@@ -194,7 +194,7 @@ class ConcordCacheManagerTest {
     void a_failure_after_the_commit_is_thrown_if_so_configured() {
         var books = cache(builder().transactionAware().failAfterCommit().build(), "books");
 
-        assertThatThrownBy(() -> new TransactionTemplate(new NoResources())
+        assertThatThrownBy(() -> new TransactionTemplate(new EmptyTransactions())
                         .executeWithoutResult(status -> books.put("unwritable", new Object())))
                 .isInstanceOf(CacheException.class);
     }
@@ -220,7 +220,7 @@ class ConcordCacheManagerTest {
         var books = cache(manager, "books");
         books.clear();
 
-        new TransactionTemplate(new NoResources()).executeWithoutResult(status -> {
+        new TransactionTemplate(new EmptyTransactions()).executeWithoutResult(status -> {
             books.put("new", 2);
             status.setRollbackOnly();
         });

@@ -211,7 +211,7 @@ class DeathTest {
                     () -> new OfTenant(context.getBean(ConcordCacheManager.class)),
                     bean -> bean.setPrimary(true));
         }
-        context.register(NoResources.class, Shop.class, Advice.class);
+        context.register(EmptyTransactions.class, Shop.class, Advice.class);
         context.refresh();
         return context.getBean(Shop.class);
     }

@@ -37,7 +37,7 @@ final class LocalInstances implements AutoCloseable {
         }
 
         TransactionTemplate transactions() {
-            return new TransactionTemplate(beans.getBean(NoResources.class));
+            return new TransactionTemplate(beans.getBean(EmptyTransactions.class));
         }
     }
 
@@ -48,7 +48,7 @@ final class LocalInstances implements AutoCloseable {
     Instance start(
             String endpoint, int timeoutMillis, UnaryOperator<ConcordCacheManagerBuilder> settings, Class<?>... beans) {
         return startWith(endpoint, timeoutMillis, settings, context -> {
-            context.register(Caching.class, NoResources.class);
+            context.register(Caching.class, EmptyTransactions.class);
             Arrays.asList(beans).forEach(context::register);
         });
     }

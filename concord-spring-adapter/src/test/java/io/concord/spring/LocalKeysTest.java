@@ -318,7 +318,7 @@ class LocalKeysTest {
     }
 
     private static void inTransaction(Runnable work) {
-        new TransactionTemplate(new NoResources()).executeWithoutResult(status -> work.run());
+        new TransactionTemplate(new EmptyTransactions()).executeWithoutResult(status -> work.run());
     }
 
     private Cache start(CacheSettings settings) {

@@ -123,7 +123,7 @@ class LocalValuesTest {
         firstCache().put(7, "put");
         assertThat(rules.get(7, "loaded")).isEqualTo("put");
 
-        new TransactionTemplate(new NoResources())
+        new TransactionTemplate(new EmptyTransactions())
                 .executeWithoutResult(status -> firstCache().put(7, "committed"));
         assertThat(rules.get(7, "loaded")).isEqualTo("committed");
     }

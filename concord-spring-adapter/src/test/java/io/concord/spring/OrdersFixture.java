@@ -19,7 +19,7 @@ abstract class OrdersFixture {
     final EmbeddedManager client = new EmbeddedManager(store);
     final ConcordCacheManagerBuilder builder = ConcordCacheManager.builder(client.manager());
     final AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext();
-    final TransactionTemplate transactions = new TransactionTemplate(new NoResources());
+    final TransactionTemplate transactions = new TransactionTemplate(new EmptyTransactions());
     volatile UnaryOperator<Object> body = Object::toString;
 
     @Configuration(proxyBeanMethods = false)

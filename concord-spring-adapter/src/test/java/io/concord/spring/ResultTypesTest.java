@@ -160,7 +160,7 @@ class ResultTypesTest {
     }
 
     static Stream<Arguments> changes() {
-        var transactions = new TransactionTemplate(new NoResources());
+        var transactions = new TransactionTemplate(new EmptyTransactions());
         return Stream.of(
                 change("7", 7L, depot -> depot.number(1)),
                 change(List.of(new Parcel<>("7")), List.of(PARCEL), depot -> depot.inherited(1)),

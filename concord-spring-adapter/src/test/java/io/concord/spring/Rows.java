@@ -50,6 +50,7 @@ final class Rows {
         protected void doBegin(Object transaction, TransactionDefinition definition) {
             transactions.incrementAndGet();
             changed.set(new HashMap<>());
+            EmptyTransactions.bindResource(this);
         }
 
         @Override
@@ -71,6 +72,7 @@ final class Rows {
         @Override
         protected void doCleanupAfterCompletion(Object transaction) {
             changed.remove();
+            EmptyTransactions.releaseResource(this);
         }
     }
 }

@@ -56,7 +56,7 @@ class SeveralEvictionsTest {
     private final AtomicInteger row = new AtomicInteger();
     private final AtomicInteger writes = new AtomicInteger();
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
-    private final TransactionTemplate transactions = new TransactionTemplate(new NoResources());
+    private final TransactionTemplate transactions = new TransactionTemplate(new EmptyTransactions());
     private volatile Runnable afterWrite = () -> {};
     private volatile int outageFromWrite = Integer.MAX_VALUE;
     private volatile boolean watchIsLate;

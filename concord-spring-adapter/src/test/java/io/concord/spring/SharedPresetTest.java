@@ -34,7 +34,7 @@ class SharedPresetTest {
     private static final CacheSettings SHARED = CacheSettings.DEFAULTS.with("preset", "shared");
 
     private final List<AnnotationConfigApplicationContext> contexts = new ArrayList<>();
-    private final TransactionTemplate transaction = new TransactionTemplate(new NoResources());
+    private final TransactionTemplate transaction = new TransactionTemplate(new EmptyTransactions());
 
     @EnableCaching
     static class Caching {}

@@ -21,7 +21,7 @@ class SharedPresetWritesTest {
 
     private final ConcordCacheManager manager = manager();
     private final Cache cache = requireNonNull(manager.getCache("orders"));
-    private final TransactionTemplate transaction = new TransactionTemplate(new NoResources());
+    private final TransactionTemplate transaction = new TransactionTemplate(new EmptyTransactions());
 
     @Entity
     static final class Order implements Serializable {

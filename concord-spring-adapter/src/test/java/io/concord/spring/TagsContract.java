@@ -165,7 +165,7 @@ public abstract class TagsContract {
         var products = cache(aware, PRODUCTS);
         products.putTagged("lamp", "green", Set.of("shop"));
 
-        new TransactionTemplate(new NoResources()).executeWithoutResult(status -> {
+        new TransactionTemplate(new EmptyTransactions()).executeWithoutResult(status -> {
             aware.evictTag("shop");
             assertThat(products.get("lamp")).isNotNull();
         });
@@ -180,13 +180,13 @@ public abstract class TagsContract {
         var products = cache(aware, PRODUCTS);
         products.putTagged("lamp", "green", Set.of("shop"));
 
-        new TransactionTemplate(new NoResources()).executeWithoutResult(status -> {
+        new TransactionTemplate(new EmptyTransactions()).executeWithoutResult(status -> {
             aware.evictTag("shop");
             status.setRollbackOnly();
         });
         assertThat(products.get("lamp")).isNotNull();
 
-        new TransactionTemplate(new NoResources()).executeWithoutResult(status -> {
+        new TransactionTemplate(new EmptyTransactions()).executeWithoutResult(status -> {
             assertThat(aware.invalidateTag("shop")).isEqualTo(1);
             status.setRollbackOnly();
         });

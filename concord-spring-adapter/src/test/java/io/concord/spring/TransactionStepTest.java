@@ -87,7 +87,7 @@ class TransactionStepTest {
     private final class Instance {
         final AtomicInteger requests = new AtomicInteger();
         final AtomicBoolean isCutOff = new AtomicBoolean();
-        final NoResources blocking = new NoResources();
+        final EmptyTransactions blocking = new EmptyTransactions();
         final NoReactiveResources reactive = new NoReactiveResources();
         final AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext();
         private final boolean local;
@@ -106,7 +106,7 @@ class TransactionStepTest {
                     ConcordCacheManager.class,
                     ConcordCacheManager.builder(client.manager())
                             .cacheDefaults(settings.withValues(local ? Values.LOCAL : Values.SHARED))::build);
-            context.registerBean(NoResources.class, () -> blocking);
+            context.registerBean(EmptyTransactions.class, () -> blocking);
             context.registerBean(NoReactiveResources.class, () -> reactive);
             context.register(Shop.class, CachedMethodsTest.Enabled.class);
             context.refresh();

@@ -369,6 +369,20 @@ public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches 
         return sendLast(due);
     }
 
+    /** A put may be rolled back, so it must not cost the only copy of the earlier value. */
+    @Override
+    public void evictWaiting() {
+        List<CacheChange> evictions;
+        synchronized (this) {
+            evictions = changes.values().stream()
+                    .filter(change -> !change.isSent
+                            && (change.value == null || change.cache.store.retention() == Retention.NONE))
+                    .map(change -> CacheChange.evicting(change.cache, change.scope, null))
+                    .toList();
+        }
+        Delivery.last(evictions, new Announcements(), Stages.DONE);
+    }
+
     @Override
     public synchronized void keepLoads() {
         // A load can contain the value of a put, which the rollback discards.

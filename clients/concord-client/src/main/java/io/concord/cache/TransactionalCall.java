@@ -2,6 +2,7 @@ package io.concord.cache;
 
 import io.concord.cache.CacheChange.AfterRollback;
 import io.concord.cache.adapter.DatabaseSession;
+import io.concord.cache.adapter.Suspensions;
 import io.concord.cache.backend.Backend.EntrySlot;
 import io.concord.cache.backend.Backend.FillResult;
 import io.concord.cache.backend.Backend.Held;
@@ -456,6 +457,7 @@ public record TransactionalCall(
                 && transaction.defers()
                 && cache.store.allowsDelay()
                 && cache.store.retention() != Retention.PUTS
+                && (transaction.open().isEnding() || !Suspensions.include(transaction))
                 && transaction.defer()) {
             change.isAwaited = transaction.open().isEnding();
             // A local put can have the cached object itself, which the transaction has changed.

@@ -28,6 +28,9 @@ public interface ChangedCaches {
                 : transaction.announce();
     }
 
+    /** Evicts the keys of the changes that wait for the commit, without waiting for the cluster. The changes keep waiting. */
+    void evictWaiting();
+
     /** Declares that the transaction has written nothing, so that its rollback need not drop its loads. */
     void keepLoads();
 

@@ -41,6 +41,18 @@ public final class JtaTransactions implements CallContext {
     /** Notes that the transaction of this thread has just begun. Without this call, its start is an estimate. */
     public static void noteStart(TransactionSynchronizationRegistry registry) {
         registry.putResource(JtaTransactions.class, System.nanoTime());
+        see(registry);
+    }
+
+    /** Shows this thread's active transaction to {@link Suspensions}, without joining it. */
+    public static CacheTransaction see(TransactionSynchronizationRegistry registry) {
+        var changes = (CacheTransaction) registry.getResource(CacheTransaction.class);
+        if (changes == null) {
+            changes = CacheTransaction.collecting(null);
+            registry.putResource(CacheTransaction.class, changes);
+        }
+        Suspensions.see(changes);
+        return changes;
     }
 
     @Override
@@ -59,10 +71,15 @@ public final class JtaTransactions implements CallContext {
         var registry = registries.get();
         if (registry == null || registry.getTransactionStatus() == Status.STATUS_NO_TRANSACTION) {
             DataAge.noteEnd();
+            Suspensions.see(null);
             return null;
         }
         var ending = join(registry);
-        return ending == null ? new Ending(CacheTransaction.failed(), System.nanoTime()) : ending;
+        if (ending == null) {
+            return new Ending(CacheTransaction.failed(), System.nanoTime());
+        }
+        Suspensions.see(ending.changes());
+        return ending;
     }
 
     /** Returns null if it is too late to join. A transaction that is marked for rollback must still see its earlier changes. */
@@ -73,7 +90,7 @@ public final class JtaTransactions implements CallContext {
                 long began = registry.getResource(JtaTransactions.class) instanceof Long noted
                         ? noted
                         : DataAge.ofUnseenStart();
-                ending = new Ending(CacheTransaction.collecting(null), began);
+                ending = new Ending(see(registry), began);
                 registry.registerInterposedSynchronization(ending);
                 registry.putResource(Ending.class, ending);
             }

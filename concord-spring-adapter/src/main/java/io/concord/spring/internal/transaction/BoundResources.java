@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import org.springframework.jdbc.datasource.ConnectionHolder;
+import org.springframework.jdbc.datasource.SimpleConnectionHandle;
 import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.transaction.support.ResourceHolderSupport;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -50,26 +51,27 @@ final class BoundResources {
                 || (HAS_JPA && resource instanceof EntityManagerHolder);
     }
 
-    /** Returns whether the thread has a connection that commits each statement by itself. */
-    static boolean haveAutoCommit() {
-        return HAS_JDBC && all().stream().anyMatch(Jdbc::hasAutoCommit);
+    /** Returns whether the thread has no resource, or a connection that commits each statement by itself. */
+    static boolean areNoneOrAutoCommit() {
+        var all = all();
+        return all.isEmpty() || (HAS_JDBC && all.stream().anyMatch(Jdbc::hasAutoCommit));
     }
 
-    /** Returns whether the thread has such a connection, and no other resource. */
+    /** Returns whether the thread has such a connection, and no other resource. It then reads only committed data. */
     static boolean haveOnlyAutoCommit() {
         var all = all();
         return HAS_JDBC && !all.isEmpty() && all.stream().allMatch(Jdbc::hasAutoCommit);
     }
 
     private static final class Jdbc {
+        /** Ignores the connection of a JPA transaction, because a question could take it from the pool. */
         static boolean hasAutoCommit(Object resource) {
             try {
                 return resource instanceof ConnectionHolder holder
-                        && holder.getConnectionHandle() != null
+                        && holder.getConnectionHandle() instanceof SimpleConnectionHandle
                         && holder.getConnection().getAutoCommit();
             } catch (SQLException closed) {
-                // Its statements may have committed.
-                return true;
+                return false;
             }
         }
     }

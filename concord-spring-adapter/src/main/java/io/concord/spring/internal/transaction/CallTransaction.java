@@ -25,7 +25,10 @@ public final class CallTransaction {
             return ending.changes;
         }
         var known = ofCalls();
-        if (known != null && !known.isOnlyAutoCommit()) {
+        if (known != null && known.hasNoSnapshot()) {
+            return known.committedChanges();
+        }
+        if (known != null) {
             return known.commitReported && !known.isAfterEnd() ? known.outerOfCommitted() : known.changesOfCalls();
         }
         var outer = Transactions.outer();
@@ -37,7 +40,7 @@ public final class CallTransaction {
     /** Returns the {@link System#nanoTime} at which this thread's transaction began; empty if it has none. */
     static OptionalLong start() {
         var known = ofCalls();
-        return known != null && !known.isOnlyAutoCommit()
+        return known != null && !known.hasNoSnapshot()
                 ? OptionalLong.of(known.startOfCalls())
                 : Transactions.outerStart();
     }
@@ -45,21 +48,16 @@ public final class CallTransaction {
     /** Returns whether the {@link #start} is no estimate. */
     public static boolean hasReportedStart() {
         var known = ofCalls();
-        return known != null && !known.isOnlyAutoCommit() && (known.isReported || known.around != null);
+        return known != null && !known.hasNoSnapshot() && (known.isReported || known.around != null);
     }
 
     /**
-     * Returns whether the thread's work may have committed, although its transaction goes on. That happens in a listener, after {@code
-     * REQUIRES_NEW}, and with auto-commit in the transaction of a message broker.
+     * Returns whether the thread's work may commit before its transaction does. That happens in a listener, in a step of Spring Batch
+     * without a database transaction, and with auto-commit in the transaction of a message broker.
      */
     static boolean hasCommittedParts() {
         var known = ofCalls();
-        if (known != null && (known.isAfterEnd() || known.mayHaveAutoCommit())) {
-            return true;
-        }
-        var start = start();
-        var switched = Transactions.SWITCHED.get();
-        return start.isPresent() && switched != null && switched - start.getAsLong() > 0;
+        return known != null && (known.isAfterEnd() || known.mayHaveAutoCommit());
     }
 
     /** Returns whether a listener or callback runs {@linkplain AfterEnd after the end} of a transaction. */

@@ -1,5 +1,6 @@
 package io.concord.spring.internal.transaction;
 
+import io.concord.cache.adapter.Suspensions;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CacheTransaction.Outcome;
 import io.concord.jcache.api.DataAge;
@@ -64,11 +65,15 @@ final class JtaTransactions implements Synchronization {
             try {
                 var joined = manager == null ? null : current(manager);
                 if (joined != null) {
+                    Suspensions.see(joined.changes);
                     return joined;
                 }
             } catch (RollbackException | SystemException | IllegalStateException e) {
                 LOG.log(Level.DEBUG, "The caches cannot join the JTA transaction", e);
             }
+        }
+        if (!MANAGERS.isEmpty() && !isRollbackOnly()) {
+            Suspensions.see(null);
         }
         return null;
     }

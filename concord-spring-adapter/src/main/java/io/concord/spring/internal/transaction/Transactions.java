@@ -1,6 +1,7 @@
 package io.concord.spring.internal.transaction;
 
 import io.concord.cache.adapter.ChangedCaches;
+import io.concord.cache.adapter.Suspensions;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CacheTransaction.Outcome;
 import io.concord.jcache.api.DataAge;
@@ -33,9 +34,6 @@ public final class Transactions implements TransactionSynchronization, Applicati
     /** The newest transaction that may still have its resources, even if it is suspended or has ended. */
     private static final ThreadLocal<@Nullable Transactions> NEWEST = new ThreadLocal<>();
 
-    /** When the thread last began a transaction, or returned to one after other work. */
-    static final ThreadLocal<Long> SWITCHED = new ThreadLocal<>();
-
     private final long beganNanos;
     public final EvictionWaits waits = new EvictionWaits();
 
@@ -64,12 +62,14 @@ public final class Transactions implements TransactionSynchronization, Applicati
     /** Gets the changes of the first reported commit, unless {@link JtaTransactions} does. */
     private @Nullable CacheTransaction repeated;
 
+    /** Gets the changes while the thread has {@linkplain #hasNoSnapshot no snapshot}. No rollback undoes them. */
+    private @Nullable CacheTransaction committed;
+
     /** Belongs to the method that has begun the transaction. */
     private @Nullable Consumer<Outcome> lastStep;
 
     volatile boolean commitReported;
     boolean isReported;
-    private boolean hasNoResources;
     private boolean hasLeft;
 
     /** Whether the resources have stayed bound during the present suspension. */
@@ -88,17 +88,21 @@ public final class Transactions implements TransactionSynchronization, Applicati
     /** Notes that a transaction has just begun on this thread. */
     static void begun(ConfigurableTransactionManager manager, TransactionExecution transaction) {
         var bound = bound();
-        boolean hasNoResources = unowned().isEmpty() && !(HAS_JTA && JtaTransactions.isManager(manager));
-        if (!isManagedBySpring() || (bound != null && bound.hasDatabase() && hasNoResources)) {
+        // A manager without resources cannot commit or roll back the work of the transaction around it.
+        if (!isManagedBySpring()
+                || (bound != null
+                        && bound.hasDatabase()
+                        && unowned().isEmpty()
+                        && !(HAS_JTA && JtaTransactions.isManager(manager)))) {
             return;
         }
-        long now = System.nanoTime();
-        SWITCHED.set(now);
-        var begun = register(bound == null ? now : bound.startOfCalls());
+        if (bound != null) {
+            Suspensions.add(bound.changesOfCalls());
+        }
+        var begun = register(bound == null ? System.nanoTime() : bound.startOfCalls());
         begun.around = bound;
         begun.isReported = bound == null;
         begun.execution = transaction;
-        begun.hasNoResources = hasNoResources;
         begun.separateLoads();
         CommitListeners.begun();
     }
@@ -217,16 +221,23 @@ public final class Transactions implements TransactionSynchronization, Applicati
         return resources.stream().anyMatch(BoundResources::isOfDatabase);
     }
 
-    /** Without synchronizations, Spring binds no connection, so auto-commit cannot be seen. */
+    /** Returns whether a statement may commit by itself. Without synchronizations, Spring binds no such connection, so it cannot be seen. */
     boolean mayHaveAutoCommit() {
-        return (hasNoResources || !resources.isEmpty())
-                && !hasDatabase()
-                && (!isManagedBySpring() || BoundResources.haveAutoCommit());
+        return (isManagedBySpring() ? BoundResources.areNoneOrAutoCommit() : !hasDatabase()) && outer() == null;
     }
 
-    /** A manager without resources, as Spring Batch has it, leaves each statement to the connection. */
-    boolean isOnlyAutoCommit() {
-        return hasNoResources && BoundResources.haveOnlyAutoCommit();
+    /** Returns whether each statement reads the present data and commits by itself, so that all callers may use its results. */
+    boolean hasNoSnapshot() {
+        return !completing && BoundResources.haveOnlyAutoCommit() && outer() == null;
+    }
+
+    CacheTransaction committedChanges() {
+        if (committed == null) {
+            var repeats = new CacheTransaction();
+            changes().atEnd(repeats, outcome -> repeats.end(Outcome.COMMITTED, CompletableFuture::join));
+            committed = repeats;
+        }
+        return committed;
     }
 
     boolean isAfterEnd() {
@@ -337,8 +348,8 @@ public final class Transactions implements TransactionSynchronization, Applicati
     @Override
     public void resume() {
         CURRENT.set(this);
-        if (!isContinued) {
-            SWITCHED.set(System.nanoTime());
+        if (!isContinued && !completing) {
+            Suspensions.add(changes());
         }
     }
 

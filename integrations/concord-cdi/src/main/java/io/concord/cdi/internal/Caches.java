@@ -127,7 +127,7 @@ public class Caches implements DirectCache.Source {
                 absent -> new MethodCache(
                         concord,
                         OptionalApi.TRANSACTIONS.isPresent()
-                                ? RegistryLookup.transactionsOf(beans)
+                                ? beans.select(RegistryLookup.class).get().transactions()
                                 : new CallContext() {},
                         outage,
                         weigher));

@@ -69,6 +69,9 @@ public class ConcordExtension implements Extension {
         if (OptionalApi.METRICS.isPresent()) {
             types.add(CacheMetrics.class);
         }
+        if (OptionalApi.TRANSACTIONS.isPresent()) {
+            types.add(RegistryLookup.class);
+        }
         types.forEach(type -> discovery.addAnnotatedType(type, type.getName()));
     }
 

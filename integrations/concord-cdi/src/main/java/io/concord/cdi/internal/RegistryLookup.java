@@ -2,7 +2,14 @@ package io.concord.cdi.internal;
 
 import io.concord.cache.adapter.JtaTransactions;
 import io.concord.jcache.api.CallContext;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.context.Initialized;
+import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.event.Reception;
 import jakarta.enterprise.inject.Instance;
+import jakarta.inject.Inject;
+import jakarta.transaction.Status;
+import jakarta.transaction.TransactionScoped;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import jakarta.transaction.UserTransaction;
 import java.lang.System.Logger.Level;
@@ -11,22 +18,35 @@ import javax.naming.InitialContext;
 import javax.naming.NamingException;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the server's registry of JTA transactions. Loaded only if the server has JTA. */
-final class RegistryLookup {
+/** Finds the server's registry of JTA transactions. It is a bean only if the server has JTA. */
+@ApplicationScoped
+class RegistryLookup {
     private static final System.Logger LOG = System.getLogger(RegistryLookup.class.getName());
     private static final String REGISTRY = "java:comp/TransactionSynchronizationRegistry";
 
-    private final AtomicBoolean warn;
+    private final AtomicBoolean warn = new AtomicBoolean();
     private volatile @Nullable TransactionSynchronizationRegistry found;
 
-    private RegistryLookup(Instance<Object> beans) {
+    @Inject
+    void findIn(Instance<Object> beans) {
         var bean = beans.select(TransactionSynchronizationRegistry.class);
         found = bean.isResolvable() ? bean.get() : null;
-        warn = new AtomicBoolean(beans.select(UserTransaction.class).isResolvable());
+        warn.set(beans.select(UserTransaction.class).isResolvable());
     }
 
-    static CallContext transactionsOf(Instance<Object> beans) {
-        return new JtaTransactions(new RegistryLookup(beans)::registry);
+    CallContext transactions() {
+        return new JtaTransactions(this::registry);
+    }
+
+    /**
+     * Shows the engine a transaction that may use no cache. Open Liberty does not fire this event once for each transaction, so its time
+     * does not count as the start.
+     */
+    void see(@Observes(notifyObserver = Reception.IF_EXISTS) @Initialized(TransactionScoped.class) Object event) {
+        var registry = found;
+        if (registry != null && registry.getTransactionStatus() == Status.STATUS_ACTIVE) {
+            JtaTransactions.see(registry);
+        }
     }
 
     /** Retries a failed lookup, because only the threads of the server have {@code java:comp}. */

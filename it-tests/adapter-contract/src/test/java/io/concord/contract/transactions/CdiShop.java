@@ -2,9 +2,11 @@ package io.concord.contract.transactions;
 
 import io.concord.contract.Containers;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.context.Initialized;
 import jakarta.enterprise.inject.Produces;
 import jakarta.enterprise.inject.se.SeContainer;
 import jakarta.inject.Singleton;
+import jakarta.transaction.TransactionScoped;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.util.EnumSet;
 import java.util.List;
@@ -79,7 +81,7 @@ final class CdiShop implements Shop {
 
     @Override
     public void change(Form form, int id, int price) {
-        Runnable write = () -> Product.write(jta.jdbc(), id, price);
+        Runnable write = () -> write(id, price);
         switch (form) {
             case EVICTS -> jta.within(() -> prices.evicts(id, write));
             case PUTS -> jta.within(() -> prices.puts(id, price, write));
@@ -88,8 +90,34 @@ final class CdiShop implements Shop {
     }
 
     @Override
+    public void write(int id, int price) {
+        Product.write(jta.jdbc(), id, price);
+    }
+
+    @Override
+    public void changeCache(Form form, int id, int price) {
+        if (form == Form.PUTS) {
+            prices.puts(id, price, () -> {});
+        } else {
+            prices.evicts(id, () -> {});
+        }
+    }
+
+    @Override
     public void within(Manager manager, Runnable body) {
         jta.within(body);
+    }
+
+    @Override
+    public void withinNew(Runnable body) {
+        jta.withinNew(body);
+    }
+
+    /** Lets the server fire the event of a new transaction. */
+    CdiShop withEvents() {
+        var events = container.getBeanManager().getEvent().select(Initialized.Literal.of(TransactionScoped.class));
+        jta.afterBegin = () -> events.fire(new Object());
+        return this;
     }
 
     @Override

@@ -24,6 +24,9 @@ final class Jta {
     @SuppressWarnings("ThreadLocalUsage")
     private final ThreadLocal<@Nullable Open> current = new ThreadLocal<>();
 
+    /** Stands for the event by which some servers report a new transaction. */
+    Runnable afterBegin = () -> {};
+
     private static final class Open {
         final Connection connection;
         final Map<Object, Object> resources = new HashMap<>();
@@ -80,10 +83,22 @@ final class Jta {
         }
     }
 
+    /** Suspends the thread's transaction, as {@code REQUIRES_NEW} does. */
+    void withinNew(Runnable body) {
+        var suspended = current.get();
+        current.remove();
+        try {
+            within(body);
+        } finally {
+            current.set(suspended);
+        }
+    }
+
     private void run(Open open, Runnable body) throws SQLException {
         int status = Status.STATUS_ROLLEDBACK;
         current.set(open);
         try (var connection = open.connection) {
+            afterBegin.run();
             connection.setAutoCommit(false);
             body.run();
             List.copyOf(open.beforeCommit).forEach(Runnable::run);

@@ -46,8 +46,17 @@ interface Shop extends AutoCloseable {
 
     void change(Form form, int id, int price);
 
+    /** Changes only the database. */
+    void write(int id, int price);
+
+    /** Changes only the cache: with a put for {@link Form#PUTS}, and otherwise with an eviction. */
+    void changeCache(Form form, int id, int price);
+
     /** Runs a body in a transaction of a manager. An exception rolls it back. */
     void within(Manager manager, Runnable body);
+
+    /** Runs a body in a new transaction of the database, and suspends the thread's transaction for that time. */
+    void withinNew(Runnable body);
 
     /** Adds a listener to the thread's transaction, if that accepts one. */
     void listen(Phase phase, Runnable listener);

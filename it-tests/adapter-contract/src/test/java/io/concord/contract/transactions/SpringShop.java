@@ -172,7 +172,17 @@ final class SpringShop implements Shop {
         return entities == null ? Product.priceIn(jdbc, id) : entities.find(Product.class, id).price;
     }
 
-    private void write(int id, int price) {
+    @Override
+    public void changeCache(Form form, int id, int price) {
+        if (form == Form.PUTS) {
+            prices.puts(id, price, () -> {});
+        } else {
+            prices.evictsAfter(id, () -> {});
+        }
+    }
+
+    @Override
+    public void write(int id, int price) {
         if (entities == null) {
             Product.write(jdbc, id, price);
         } else {
@@ -208,6 +218,14 @@ final class SpringShop implements Shop {
     @Override
     public void within(Manager manager, Runnable body) {
         requireNonNull(transactions.get(manager)).executeWithoutResult(status -> body.run());
+    }
+
+    @Override
+    public void withinNew(Runnable body) {
+        var separate =
+                new TransactionTemplate(context.getBean(nameOf(Manager.DATABASE), PlatformTransactionManager.class));
+        separate.setPropagationBehavior(TransactionTemplate.PROPAGATION_REQUIRES_NEW);
+        separate.executeWithoutResult(status -> body.run());
     }
 
     @Override
