@@ -4,7 +4,7 @@ import { defineConfig } from "eslint/config";
 import typescript from "typescript-eslint";
 
 export default defineConfig(
-    { ignores: ["target", "eslint.config.js"] },
+    { ignores: ["target", "eslint.config.js", "closedSchemas.js"] },
     js.configs.recommended,
     typescript.configs.strictTypeChecked,
     {

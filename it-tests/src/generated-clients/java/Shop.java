@@ -84,6 +84,8 @@ public class Shop {
         var locks = concord.api(CoordinationApi.class);
         var lease =
                 concord.api(LeasesApi.class).grantLease("5m", null, null, null).getId();
+        // Jersey sends a single empty header here.
+        concord.api(LeasesApi.class).keepLeaseAlive(lease, null, "renewal-" + name, null);
         var lock = locks.acquireLock(name, null, null, lease, null, null, null, null, null, null);
         check(statusOf(() -> locks.acquireLock(name, null, null, null, null, null, null, null, null, null)), 409);
         put(new byte[1], lock.getFence());

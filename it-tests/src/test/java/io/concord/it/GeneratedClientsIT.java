@@ -19,8 +19,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Runs the programs in {@code src/generated-clients} with the clients that OpenAPI Generator makes from the document, and the
- * examples of the guide for other services. Needs {@code python3} with pip, {@code node} and {@code npm} on the {@code PATH}, and
- * downloads the rest.
+ * examples of the guide for other services. Needs {@code python3} with pip, {@code node}, {@code npm} and {@code go} on the
+ * {@code PATH}, and downloads the rest.
  */
 @Tag("long")
 @OnEmbeddedHost
@@ -51,7 +51,8 @@ class GeneratedClientsIT {
                         + GENERATOR_VERSION,
                 WORK);
         for (var example : Examples.of(GUIDE, "sh")) {
-            run(command(example.strip().replaceFirst("^java ", "").replaceAll("[\\s\\\\]+", " "), JAVA));
+            var script = example.replace("java -jar", "'" + JAVA + "' -jar");
+            run(new ProcessBuilder("sh", "-ec", script).directory(WORK.toFile()));
         }
     }
 
@@ -81,6 +82,15 @@ class GeneratedClientsIT {
                         "node typescript/node_modules/typescript/bin/tsc --strict --target es2022 --module commonjs typescript/shop.ts"));
 
         assertThat(runWithStore("node typescript/shop.js")).contains("done");
+    }
+
+    @Test
+    void a_go_client_puts_lists_transacts_counts_and_renews_a_lock() throws Exception {
+        Files.copy(PROGRAMS.resolve("shop.go"), WORK.resolve("go/shop.go"));
+        run(command("go -C go mod init shop"));
+        run(command("go -C go mod tidy"));
+
+        assertThat(runWithStore("go -C go run shop.go")).contains("done");
     }
 
     @ParameterizedTest

@@ -24,6 +24,7 @@ import tools.jackson.dataformat.yaml.YAMLMapper;
 record OpenApiDocument(JsonNode root, Map<JsonNode, Schema> compiled) {
     private static final String FILE = "/META-INF/openapi.yaml";
     private static final Set<String> METHODS = Set.of("get", "head", "put", "post", "delete", "patch", "options");
+    private static final Set<String> EXTENSIBLE = Set.of("Problem", "OfrepResult", "FlagContext", "CacheCounts");
     private static final SchemaRegistry SCHEMAS = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12);
 
     private OpenApiDocument(JsonNode root) {
@@ -81,7 +82,15 @@ record OpenApiDocument(JsonNode root, Map<JsonNode, Schema> compiled) {
         var whole = schema.isObject()
                 ? ((ObjectNode) schema).deepCopy()
                 : JsonMapper.shared().createObjectNode();
-        whole.set("components", root.path("components"));
+        whole.set("components", root.path("components").deepCopy());
+        // Answers may gain members in later releases, but the document must name all members of this release.
+        var nodes = new ArrayList<JsonNode>();
+        collect(whole, nodes);
+        nodes.stream()
+                .filter(object -> object.has("properties") && object.has("additionalProperties"))
+                .filter(object ->
+                        EXTENSIBLE.stream().noneMatch(name -> object == whole.at("/components/schemas/" + name)))
+                .forEach(object -> ((ObjectNode) object).put("additionalProperties", false));
         return SCHEMAS.getSchema(whole);
     }
 

@@ -11,6 +11,7 @@ import io.concord.core.protocol.QueryParameters;
 import io.concord.core.protocol.Routes;
 import io.concord.server.http.batch.BatchEndpoint;
 import io.concord.server.http.batch.ConnectionEndpoint;
+import io.concord.server.http.requests.EmptyHeaders;
 import io.concord.server.http.watches.WatchEndpoint;
 import io.swagger.v3.parser.OpenAPIV3Parser;
 import io.swagger.v3.parser.core.models.ParseOptions;
@@ -20,6 +21,8 @@ import jakarta.ws.rs.HttpMethod;
 import jakarta.ws.rs.Path;
 import java.lang.reflect.Method;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -123,6 +126,39 @@ class OpenApiTest {
         assertThat(document.nodes().flatMap(node -> node.path("properties").propertyStream()))
                 .isNotEmpty()
                 .noneMatch(member -> member.getValue().has("default"));
+    }
+
+    /** A generated Go client refuses an unknown member unless the schema allows it explicitly. */
+    @Test
+    void every_answer_may_gain_members() {
+        var reached = Collections.newSetFromMap(new IdentityHashMap<JsonNode, Boolean>());
+        document.operations().forEach(operation -> follow(operation.node().path("responses"), reached));
+
+        assertThat(reached.stream().filter(node -> node.has("properties") && node.has("type")))
+                .isNotEmpty()
+                .allMatch(schema -> schema.path("additionalProperties").asBoolean(false));
+    }
+
+    private void follow(JsonNode node, Set<JsonNode> reached) {
+        var target = document.resolved(node);
+        if (reached.add(target)) {
+            target.values().forEach(child -> follow(child, reached));
+        }
+    }
+
+    @Test
+    void the_server_knows_the_optional_headers_of_each_operation_with_a_guard() {
+        assertThat(document.operations()).allSatisfy(operation -> {
+            var optional = operation.parameters().stream()
+                    .filter(parameter -> parameter.in().equals("header") && !parameter.required())
+                    .map(OpenApiOperation.Parameter::name)
+                    .toList();
+            if (!Set.of(Headers.REASON, Headers.LAST_EVENT_ID).containsAll(optional)) {
+                assertThat(EmptyHeaders.optionalOf(operation.httpMethod(), operation.path()))
+                        .as("%s", operation)
+                        .containsExactlyInAnyOrderElementsOf(optional);
+            }
+        });
     }
 
     @Test

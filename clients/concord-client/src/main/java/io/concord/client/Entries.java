@@ -25,7 +25,8 @@ public interface Entries<V> {
      * the lock is lost, even if the caller has not noticed that yet. The cluster checks the lock in the same step as the write.
      * Each write is a request of its own: if the order of two asynchronous writes matters, wait for the first one.
      *
-     * @param fence of the lock, see {@link HeldLock#fence}; it can come from another process
+     * @param fence of the lock, see {@link HeldLock#fence}; it can come from another process. If it is blank, every write
+     *     is refused with the code {@code invalid-request}.
      */
     Entries<V> guardedBy(String fence);
 

@@ -67,6 +67,16 @@ class LocksTest {
     }
 
     @Test
+    void a_write_with_an_empty_fence_is_refused() {
+        var guarded = concord.entries().guardedBy("");
+
+        assertThatExceptionOfType(RefusedException.class)
+                .isThrownBy(() -> guarded.put("unguarded", "intruder"))
+                .satisfies(refused -> assertThat(refused.code()).isEqualTo("invalid-request"));
+        assertThat(guarded.get("unguarded")).isEmpty();
+    }
+
+    @Test
     void a_write_with_a_guard_is_refused_when_the_lock_is_lost() {
         var lock = locks.acquire("nightly", Duration.ZERO);
         var guarded = lock.guard(concord.entries());

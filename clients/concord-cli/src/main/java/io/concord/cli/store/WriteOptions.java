@@ -1,7 +1,9 @@
 package io.concord.cli.store;
 
 import io.concord.cli.console.CommandFailure;
+import io.concord.cli.console.ExitCodes;
 import io.concord.core.model.RequestId;
+import io.concord.core.protocol.ErrorCode;
 import io.concord.core.protocol.Headers;
 import io.concord.transport.Request;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +24,14 @@ public final class WriteOptions {
 
     /** Returns the write with these options; without an id, the write keeps its own. */
     public Request on(Request request) {
+        // Older servers would ignore the header.
+        if (fence != null && fence.isBlank()) {
+            throw new CommandFailure(
+                    ExitCodes.REFUSED,
+                    ErrorCode.INVALID_REQUEST.code(),
+                    "--fence is empty; it must be the name and the token of a lock, such as nightly;17."
+                            + " Check that sudo or ssh passes CONCORD_FENCE on");
+        }
         var named = common.on(request);
         return fence == null ? named : named.withHeader(Headers.FENCE, fence);
     }

@@ -21,7 +21,9 @@ final class ReasonHeader {
     static Optional<String> of(HttpServletRequest request) {
         return request.getHeader(Headers.REASON) == null
                 ? Optional.empty()
-                : Requests.single(request, Headers.REASON).map(ReasonHeader::decoded);
+                : Requests.single(request, Headers.REASON)
+                        .filter(sent -> !sent.isBlank())
+                        .map(ReasonHeader::decoded);
     }
 
     /** @param sent has a char for each byte of the header */

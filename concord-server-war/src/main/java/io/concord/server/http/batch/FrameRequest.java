@@ -57,7 +57,7 @@ final class FrameRequest extends HttpServletRequestWrapper {
     @Override
     public @Nullable String getHeader(String name) {
         return switch (name) {
-            // Refuses an empty id, which would count as absent. The answer to a frame cannot name a generated one.
+            // Refuses an empty id. The answer to a frame cannot name a generated one.
             case Headers.IDEMPOTENCY_KEY -> new RequestId(single.requestId()).text();
             case Headers.FENCE -> single.fence().isEmpty() ? null : single.fence();
             case Headers.DEADLINE ->

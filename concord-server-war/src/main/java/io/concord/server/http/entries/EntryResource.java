@@ -46,7 +46,9 @@ public abstract class EntryResource extends StoreResource {
             QueryParameters.KEY,
             QueryParameters.TIMEOUT,
             QueryParameters.CONSISTENCY,
-            QueryParameters.REVISION);
+            QueryParameters.REVISION,
+            QueryParameters.LIMIT,
+            QueryParameters.KEYS_ONLY);
     private static final Set<String> DELETE_PARAMETERS =
             Set.of(QueryParameters.NAMESPACE, QueryParameters.KEY, QueryParameters.TIMEOUT, QueryParameters.RETURN);
     private static final Set<String> OPERATION_PARAMETERS = Set.of(
@@ -79,6 +81,8 @@ public abstract class EntryResource extends StoreResource {
     static CompletionStage<Response> read(StoreResource resource, Function<Query, EntryName> name) {
         var query = resource.query(
                 READ_PARAMETERS, HttpHeaders.IF_MATCH, HttpHeaders.IF_NONE_MATCH, HttpHeaders.IF_UNMODIFIED_SINCE);
+        // One operation of the OpenAPI document reads both a key and a list.
+        query.refuse(QueryParameters.LIMIT, QueryParameters.KEYS_ONLY);
         var at = name.apply(query);
         var conditions = ReadConditions.of(resource.request);
         boolean isPast = query.single(QueryParameters.REVISION).isPresent();

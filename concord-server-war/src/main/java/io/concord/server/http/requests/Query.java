@@ -23,6 +23,13 @@ public final class Query {
 
     private static final Set<String> LISTS = Set.of(QueryParameters.TAG);
 
+    /** Defaults of the OpenAPI document that do not fit every request of their operation. Generated Go clients always send them. */
+    private static final Map<String, String> DEFAULTS = Map.of(
+            QueryParameters.LIMIT, "100",
+            QueryParameters.KEYS_ONLY, "false",
+            QueryParameters.SHARED, "false",
+            QueryParameters.PERMITS, "1");
+
     private final Map<String, List<String>> parameters;
 
     private Query(Map<String, List<String>> parameters) {
@@ -122,10 +129,10 @@ public final class Query {
         };
     }
 
-    /** Refuses parameters that the resource knows but that cannot be used in this request. */
+    /** Refuses parameters that the resource knows but that cannot be used in this request, unless they have their default. */
     public void refuse(String... names) {
         for (var name : names) {
-            if (parameters.containsKey(name)) {
+            if (all(name).stream().anyMatch(value -> !value.equals(DEFAULTS.get(name)))) {
                 throw RequestFailure.invalid("query parameter '" + name + "' cannot be used in this request");
             }
         }

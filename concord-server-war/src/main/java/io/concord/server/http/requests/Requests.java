@@ -185,10 +185,9 @@ public final class Requests {
                 : values(request, name).stream().findFirst();
     }
 
-    /** Empty headers count as absent, because Jersey's Rest Client sends one for each parameter that is null. */
+    /** Keeps empty values, so that their readers refuse them. The exception is described in {@link EmptyHeaders}. */
     private static List<String> values(HttpServletRequest request, String name) {
         var values = Collections.list(request.getHeaders(name));
-        values.removeIf(String::isBlank);
-        return values;
+        return values.equals(List.of("")) && EmptyHeaders.isUnset(request, name) ? List.of() : values;
     }
 }

@@ -83,7 +83,9 @@ public class WatchEndpoint extends HttpFilter {
             throw new RequestFailure(ErrorCode.METHOD_NOT_ALLOWED, "a watch must be a GET request");
         }
         var query = Query.of(request, WatchParameters.KNOWN);
-        var lastEventId = Requests.first(request, Headers.LAST_EVENT_ID).orElse(null);
+        var lastEventId = Requests.first(request, Headers.LAST_EVENT_ID)
+                .filter(id -> !id.isBlank())
+                .orElse(null);
         var wanted = new WatchParameters(path, query, lastEventId).request();
         var form = WatchForm.of(Accept.of(request));
         var deadline = new Requests(store, config).deadline(query);

@@ -1,6 +1,8 @@
 package io.concord.client.internal.call;
 
+import io.concord.client.RefusedException;
 import io.concord.core.model.Reason;
+import io.concord.core.protocol.ErrorCode;
 import io.concord.core.protocol.Headers;
 import io.concord.transport.Request;
 import java.util.Optional;
@@ -25,7 +27,13 @@ public record WriteHeaders(Optional<String> fence, String reason) {
         return new WriteHeaders(fence, other);
     }
 
+    /** @throws RefusedException if the fence is blank, because a standing connection and older servers would ignore it */
     public Request addTo(Request request) {
+        if (fence.filter(String::isBlank).isPresent()) {
+            throw new RefusedException(
+                    ErrorCode.INVALID_REQUEST.code(),
+                    "the fence is empty; pass the result of HeldLock.fence(), such as nightly;17");
+        }
         return fence.map(text -> request.withHeader(Headers.FENCE, text))
                 .orElse(request)
                 .withReason(reason);
