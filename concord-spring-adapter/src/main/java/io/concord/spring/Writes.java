@@ -1,8 +1,8 @@
 package io.concord.spring;
 
 import io.concord.cache.adapter.DirectCalls;
-import io.concord.cache.adapter.DirectPut;
 import io.concord.cache.adapter.EngineCache;
+import io.concord.cache.adapter.PendingPut;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CallContext;
 import io.concord.jcache.api.Outage;
@@ -142,7 +142,7 @@ record Writes(
                 results.fill(key, Objects.requireNonNull(call.misses()).toStore(cache, value), stamp);
     }
 
-    private Store direct(DirectPut put, boolean delayed) {
+    private Store direct(PendingPut put, boolean delayed) {
         if (put.isLoad()
                 || (put.followsMiss()
                         && (cache.results.isLocal() || cache.hasSharedPreset)

@@ -2,8 +2,8 @@ package io.concord.caffeine;
 
 import static java.util.Objects.requireNonNullElse;
 
-import io.concord.cache.adapter.DirectPut;
 import io.concord.cache.adapter.EngineCache;
+import io.concord.cache.adapter.PendingPut;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CallContext;
 import java.util.Collection;
@@ -68,7 +68,7 @@ record Writes(OpenCache cache) {
                 : store(results, key, value, cache.calls.beginPutOfRefresh(key, stamp)));
     }
 
-    private CompletionStage<?> store(EngineCache results, Object key, Object value, DirectPut put) {
+    private CompletionStage<?> store(EngineCache results, Object key, Object value, PendingPut put) {
         if (cache.isInTransaction() && !put.isLoad()) {
             // The listener gets the present value before the commit, so that object must not return to the cache.
             boolean isReported = cache.options.listener() != null && cache.entries.peek(key) == value;

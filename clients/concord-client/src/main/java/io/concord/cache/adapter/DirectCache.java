@@ -56,7 +56,7 @@ public interface DirectCache {
         return false;
     }
 
-    /** Call it before direct puts. Returns the stamp for {@link DirectPut#inTransaction}. */
+    /** Call it before direct puts. Returns the stamp for {@link PendingPut#inTransaction}. */
     OptionalLong beginPuts();
 
     /** Starts changes, and waits for them. In a transaction, its end sends them and waits. */

@@ -1,7 +1,6 @@
 package io.concord.cache.adapter;
 
 import io.concord.jcache.api.CacheTransaction;
-import io.concord.jcache.api.CallContext;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -199,7 +198,7 @@ public final class DirectCalls implements LocalHits {
     }
 
     /** Decides whether a put of the application may be a load. The caller can start the put later, on any thread. */
-    public DirectPut beginPut(Object key) {
+    public PendingPut beginPut(Object key) {
         var miss = take(key);
         var put = newPut();
         if (local != null) {
@@ -227,22 +226,21 @@ public final class DirectCalls implements LocalHits {
     }
 
     /** Like {@link #beginPut}, for a value that the adapter has loaded itself after this stamp, and that may be a change. */
-    public DirectPut beginPut(Object key, long stamp) {
+    public PendingPut beginPut(Object key, long stamp) {
         take(key);
         return newPut().afterMiss(stamp);
     }
 
     /** Like {@link #beginPut(Object, long)}, for the result of a refresh that the application has asked for. */
-    public DirectPut beginPutOfRefresh(Object key, long stamp) {
+    public PendingPut beginPutOfRefresh(Object key, long stamp) {
         if (local != null) {
             local.entries().noteRefresh(key);
         }
         return beginPut(key, stamp);
     }
 
-    private DirectPut newPut() {
-        return new DirectPut(
-                local == null ? null : local.entries(), new CallContext.Fixed(policy, policy.transaction()));
+    private PendingPut newPut() {
+        return PendingPut.direct(cache, policy);
     }
 
     /** Like {@link EngineCache#putIfAbsent}, whose value may be a slow load, too. */

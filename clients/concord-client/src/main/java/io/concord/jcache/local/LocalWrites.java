@@ -1,6 +1,6 @@
 package io.concord.jcache.local;
 
-import io.concord.cache.adapter.DirectPut;
+import io.concord.cache.adapter.PendingPut;
 import io.concord.cache.backend.Stages;
 import io.concord.jcache.api.ConcordCacheException;
 import io.concord.jcache.operation.WriteThrough;
@@ -229,7 +229,7 @@ public record LocalWrites<K, V>(LocalParts<K, V> cache) {
     }
 
     /** The answer is false for a new entry that expires at once. */
-    Started<Boolean> store(K key, V value, DirectPut put) {
+    Started<Boolean> store(K key, V value, PendingPut put) {
         boolean isUpdate = !put.isLoad() && cache.contents.peek(key) != null;
         var setExpiry = cache.expiry.beforeStoring(key, value, isUpdate);
         if (setExpiry == null) {

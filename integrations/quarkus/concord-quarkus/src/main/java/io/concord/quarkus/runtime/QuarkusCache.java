@@ -1,11 +1,11 @@
 package io.concord.quarkus.runtime;
 
 import io.concord.cache.adapter.DatabaseSession;
-import io.concord.cache.adapter.DirectPut;
 import io.concord.cache.adapter.EngineCache;
 import io.concord.cache.adapter.EngineManager;
 import io.concord.cache.adapter.FailurePolicy;
 import io.concord.cache.adapter.LoadingThreads;
+import io.concord.cache.adapter.PendingPut;
 import io.concord.cache.adapter.PlainDirectCache;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CacheTransaction.Outcome;
@@ -260,7 +260,7 @@ public final class QuarkusCache extends AbstractCache implements CaffeineCache {
         var plain = Keys.toEngine(key);
         var transaction = transactionOfChange();
         var put = direct.calls().beginPut(plain).inTransaction(stampOfTransaction());
-        BiFunction<DirectPut, @Nullable V, CompletionStage<?>> store = (how, value) -> change(
+        BiFunction<PendingPut, @Nullable V, CompletionStage<?>> store = (how, value) -> change(
                 transaction, view -> value == null ? view.evict(plain) : how.start(view.forDirectPuts(), plain, value));
         boolean hasValue = future.isDone() && !future.isCompletedExceptionally();
         var sent = store.apply(put, hasValue ? future.join() : null);

@@ -10,7 +10,7 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /** One put by the application, after {@link DirectCalls} has decided what it means. Immutable. */
-public final class DirectPut {
+public final class PendingPut {
     private final @Nullable LocalEntries entries;
     private final CallContext call;
     private final Kind kind;
@@ -32,7 +32,7 @@ public final class DirectPut {
      * @param entries null for shared values
      * @param call the same on any thread
      */
-    DirectPut(@Nullable LocalEntries entries, CallContext call) {
+    private PendingPut(@Nullable LocalEntries entries, CallContext call) {
         this.entries = entries;
         this.call = call;
         this.kind = Kind.CHANGE;
@@ -40,7 +40,7 @@ public final class DirectPut {
         this.afterEnd = () -> {};
     }
 
-    private DirectPut(DirectPut put, Kind kind, OptionalLong stamp, Runnable afterEnd) {
+    private PendingPut(PendingPut put, Kind kind, OptionalLong stamp, Runnable afterEnd) {
         this.entries = put.entries;
         this.call = put.call;
         this.kind = kind;
@@ -48,32 +48,37 @@ public final class DirectPut {
         this.afterEnd = afterEnd;
     }
 
+    /** Begins a put that the application makes itself, in the transaction of this thread. */
+    static PendingPut direct(EngineCache cache, FailurePolicy policy) {
+        return new PendingPut(cache.localEntries(), new CallContext.Fixed(policy, policy.transaction()));
+    }
+
     /** Returns a put whose value was read after this stamp. If the key has changed since, the put only evicts it. */
-    public DirectPut afterMiss(long missStamp) {
-        return new DirectPut(this, Kind.CHANGE_OR_LOAD, OptionalLong.of(missStamp), afterEnd);
+    public PendingPut afterMiss(long missStamp) {
+        return new PendingPut(this, Kind.CHANGE_OR_LOAD, OptionalLong.of(missStamp), afterEnd);
     }
 
     /** Returns a change whose data is as old as its transaction, which has this stamp. It has no effect after a miss. */
-    public DirectPut inTransaction(OptionalLong transactionStamp) {
-        return followsMiss() ? this : new DirectPut(this, kind, transactionStamp, afterEnd);
+    public PendingPut inTransaction(OptionalLong transactionStamp) {
+        return followsMiss() ? this : new PendingPut(this, kind, transactionStamp, afterEnd);
     }
 
     /** For a put after a miss that is certainly a load. */
-    public DirectPut asLoad() {
-        return new DirectPut(this, Kind.LOAD, stamp, afterEnd);
+    public PendingPut asLoad() {
+        return new PendingPut(this, Kind.LOAD, stamp, afterEnd);
     }
 
     /** For a put after a miss that can be a change, even with {@code put-after-miss=load}. */
-    public DirectPut asChange() {
+    public PendingPut asChange() {
         return afterMiss(stamp.orElseThrow());
     }
 
-    DirectPut ofReader() {
-        return new DirectPut(this, Kind.OF_READER, stamp, afterEnd);
+    PendingPut ofReader() {
+        return new PendingPut(this, Kind.OF_READER, stamp, afterEnd);
     }
 
-    DirectPut thenRun(Runnable action) {
-        return new DirectPut(this, kind, stamp, action);
+    PendingPut thenRun(Runnable action) {
+        return new PendingPut(this, kind, stamp, action);
     }
 
     public boolean followsMiss() {
