@@ -27,7 +27,11 @@ public record WriteHeaders(Optional<String> fence, String reason) {
         return new WriteHeaders(fence, other);
     }
 
-    /** @throws RefusedException if the fence is blank, because a standing connection and older servers would ignore it */
+    /**
+     * Returns the request with these headers.
+     *
+     * @throws RefusedException if the fence is blank, because a standing connection and older servers would ignore it
+     */
     public Request addTo(Request request) {
         if (fence.filter(String::isBlank).isPresent()) {
             throw new RefusedException(
