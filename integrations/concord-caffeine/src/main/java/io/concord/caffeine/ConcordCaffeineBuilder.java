@@ -169,7 +169,7 @@ public final class ConcordCaffeineBuilder<K, V> {
         return this;
     }
 
-    /** Like {@link #recordStats()}, with the application's counter. That counter must not block. Its exceptions are only logged. */
+    /** Like {@link #recordStats()}, with the application's counter. Its exceptions are only logged. */
     public ConcordCaffeineBuilder<K, V> recordStats(Supplier<? extends StatsCounter> counter) {
         requireNonNull(counter, "counter");
         once("recordStats").stats = () -> StatsCounter.guardedStatsCounter(counter.get());

@@ -12,12 +12,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes removal events to the application's executor. An event arises under the engine's lock, often on the thread that confirms
- * invalidations. The executor may run its tasks at once, so it gets the event later: from the application's thread that has caused the
- * event, or else from the common pool. Thread-safe.
+ * Calls the application's removal listener and its counter of evictions outside the cache's lock. An event arises under that lock, often
+ * on the thread that confirms invalidations. So it is passed on later: by the application's thread that has caused it, or else by the
+ * common pool. Thread-safe.
  */
 final class ListenerCalls {
-    private final RemovalListener<Object, Object> listener;
     private final Options options;
     private final Queue<Runnable> ofEngine = new ConcurrentLinkedQueue<>();
     private final AtomicInteger queued = new AtomicInteger();
@@ -26,8 +25,7 @@ final class ListenerCalls {
     @SuppressWarnings("ThreadLocalUsage")
     private final ThreadLocal<@Nullable List<Runnable>> ofOperation = new ThreadLocal<>();
 
-    ListenerCalls(RemovalListener<Object, Object> listener, Options options) {
-        this.listener = listener;
+    ListenerCalls(Options options) {
         this.options = options;
     }
 
@@ -41,12 +39,19 @@ final class ListenerCalls {
             return operation.get();
         } finally {
             ofOperation.remove();
-            events.forEach(this::submit);
+            events.forEach(Runnable::run);
         }
     }
 
-    void add(Object key, Object value, RemovalCause cause) {
-        Runnable event = () -> call(key, value, cause);
+    void report(Object key, Object value, RemovalCause cause) {
+        var listener = options.listener();
+        if (listener != null) {
+            add(() -> submit(() -> call(listener, key, value, cause)));
+        }
+    }
+
+    /** The event must not throw. */
+    void add(Runnable event) {
         var own = ofOperation.get();
         if (own != null) {
             own.add(event);
@@ -60,7 +65,7 @@ final class ListenerCalls {
 
     private void drain() {
         do {
-            submit(ofEngine.remove());
+            ofEngine.remove().run();
         } while (queued.decrementAndGet() > 0);
     }
 
@@ -73,7 +78,7 @@ final class ListenerCalls {
         }
     }
 
-    private void call(Object key, Object value, RemovalCause cause) {
+    private void call(RemovalListener<Object, Object> listener, Object key, Object value, RemovalCause cause) {
         try {
             listener.onRemoval(key, value, cause);
         } catch (Throwable e) {

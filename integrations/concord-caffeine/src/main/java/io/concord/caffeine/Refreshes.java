@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNullElse;
 
 import com.github.benmanes.caffeine.cache.CacheLoader;
 import io.concord.cache.adapter.DirectCache;
-import io.concord.cache.adapter.QueuedRefreshes;
 import io.concord.cache.adapter.Refresh;
 import io.concord.jcache.api.DerivedValue;
 import java.util.Collections;
@@ -31,8 +30,6 @@ final class Refreshes<K, V> {
 
     /** The newest reload of each key. */
     private final Map<K, CompletableFuture<V>> running = new ConcurrentHashMap<>();
-
-    private final QueuedRefreshes<V> queue = new QueuedRefreshes<>();
 
     Refreshes(OpenCache cache, @Nullable CacheLoader<? super K, V> loader) {
         this.cache = cache;
@@ -94,18 +91,15 @@ final class Refreshes<K, V> {
                                 value -> value == null ? null : loaded.toStore().apply(value)));
     }
 
-    /** Loads and then puts, see {@link QueuedRefreshes}. */
+    /** Loads and then puts. It neither joins nor awaits a running reload, which can have read its data before the caller's change. */
     CompletableFuture<V> refresh(K key) {
         cache.calls.forget(key);
-        return queue.run(key, () -> loadAndPut(key));
-    }
-
-    private CompletableFuture<V> loadAndPut(K key) {
         cache.awaitLease();
         // The loader may return the old value, so that value must be valid after the stamp.
         long stamp = framework.engine().stamp();
         long since = System.nanoTime();
-        var old = (V) cache.peek(key);
+        var present = (V) cache.peek(key);
+        var old = present != null && cache.entries.isCurrent(key, present) ? present : null;
         var loading = reload(key, old, executor);
         var stored = loading.whenComplete((value, failure) -> framework.engine().countLoad(since))
                 .thenApply(value -> {

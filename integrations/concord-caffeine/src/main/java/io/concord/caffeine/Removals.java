@@ -3,17 +3,17 @@ package io.concord.caffeine;
 import static java.util.Objects.requireNonNullElse;
 
 import com.github.benmanes.caffeine.cache.RemovalCause;
+import com.github.benmanes.caffeine.cache.stats.ConcurrentStatsCounter;
 import io.concord.cache.adapter.LocalEntries;
 import io.concord.jcache.api.DropReason;
-import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns the engine's drops into removal events and eviction counts. A listener may close each value that it gets. So it gets each value
+ * Tells the application's removal listener and statistics about each value that leaves the cache. A listener may close each value that it gets. So it gets each value
  * once, also that of a refused put, but never one that stays in the cache. It gets no refused load, because the caller of {@code get} has
  * that value. Thread-safe.
  */
@@ -21,46 +21,48 @@ final class Removals implements LocalEntries.Listener {
 
     private final Options options;
     private final LocalEntries entries;
-    private final @Nullable ListenerCalls calls;
+    private final ListenerCalls calls;
     private final ScheduledCleanUp cleanUp;
 
-    /** By key. The lists are immutable. */
-    private final Map<Object, List<Offer>> offers = new ConcurrentHashMap<>();
+    /** Whether the application has a counter of its own, which must not run under the cache's lock. */
+    private final boolean hasOwnCounter;
+
+    /** Searched by the identity of a value, so that the search seldom calls a method of a key under the cache's lock. */
+    private final Queue<Offer> offers = new ConcurrentLinkedQueue<>();
 
     /** A value on its way into the cache. */
     private static final class Offer {
+        final Object key;
         final Object value;
-        final boolean isPut;
         volatile boolean isStored;
 
-        Offer(Object value, boolean isPut) {
+        Offer(Object key, Object value) {
+            this.key = key;
             this.value = value;
-            this.isPut = isPut;
         }
     }
 
     Removals(Options options, LocalEntries entries) {
-        var listener = options.listener();
         this.options = options;
         this.entries = entries;
-        this.calls = listener == null ? null : new ListenerCalls(listener, options);
+        this.calls = new ListenerCalls(options);
+        this.hasOwnCounter = options.recordsStats() && !(options.stats() instanceof ConcurrentStatsCounter);
         this.cleanUp = new ScheduledCleanUp(options, entries);
-        if (listener != null || options.recordsStats() || options.scheduler() != null) {
+        if (options.listener() != null || options.recordsStats() || options.scheduler() != null) {
             entries.listen(this);
         }
     }
 
     /** Runs an operation of the application. Its thread then passes its own events to the executor. */
     <T extends @Nullable Object> T during(Supplier<T> operation) {
-        if (options.immediateRemoval() == null) {
-            return calls == null ? operation.get() : calls.during(operation);
-        }
-        Supplier<T> emptying = () -> {
-            var result = operation.get();
-            entries.cleanUp();
-            return result;
-        };
-        return calls == null ? emptying.get() : calls.during(emptying);
+        Supplier<T> whole = options.immediateRemoval() == null
+                ? operation
+                : () -> {
+                    var result = operation.get();
+                    entries.cleanUp();
+                    return result;
+                };
+        return options.listener() != null || hasOwnCounter ? calls.during(whole) : whole.get();
     }
 
     /** Like {@link #during}, for an operation without a result. */
@@ -73,7 +75,7 @@ final class Removals implements LocalEntries.Listener {
 
     /** Reports the expired values before a change can take them for its own. */
     void beforeChange() {
-        if (calls != null || options.recordsStats()) {
+        if (options.listener() != null || options.recordsStats()) {
             entries.cleanUp();
         }
     }
@@ -89,86 +91,77 @@ final class Removals implements LocalEntries.Listener {
     }
 
     private Runnable offer(Object key, Object value, boolean isPut) {
-        if (calls == null) {
+        if (options.listener() == null) {
             return () -> {};
         }
-        var offer = new Offer(value, isPut);
-        offers.merge(
-                key,
-                List.of(offer),
-                (earlier, own) -> Stream.concat(earlier.stream(), own.stream()).toList());
+        var offer = new Offer(key, value);
+        offers.add(offer);
         return () -> {
-            offers.computeIfPresent(
-                    key,
-                    (same, all) -> all.size() == 1
-                            ? null
-                            : all.stream().filter(other -> other != offer).toList());
+            offers.remove(offer);
             var present = offer.isStored || !isPut ? value : entries.peek(key);
             if (present != value) {
-                report(key, value, present == null ? RemovalCause.EXPLICIT : RemovalCause.REPLACED);
+                calls.report(key, value, present == null ? RemovalCause.EXPLICIT : RemovalCause.REPLACED);
             }
         };
     }
 
-    private Stream<Offer> unstored(Object key) {
-        return offers.getOrDefault(key, List.of()).stream().filter(offer -> !offer.isStored);
+    private @Nullable Offer unstored(Object key, Object value) {
+        for (var offer : offers) {
+            if (offer.value == value && !offer.isStored && isSameKey(offer.key, key)) {
+                return offer;
+            }
+        }
+        return null;
+    }
+
+    /** An exception of the application's key must not stop an invalidation. */
+    private boolean isSameKey(Object one, Object other) {
+        try {
+            return Objects.equals(one, other);
+        } catch (RuntimeException e) {
+            calls.add(() -> options.warn("equals of a key has failed", e));
+            return false;
+        }
     }
 
     @Override
     public void stored(Object key, Object value) {
         cleanUp.start();
-        if (!offers.isEmpty()) {
-            unstored(key).filter(offer -> offer.value == value).findFirst().ifPresent(offer -> offer.isStored = true);
+        var offer = unstored(key, value);
+        if (offer != null) {
+            offer.isStored = true;
         }
     }
 
     @Override
     public void removed(Object key, Object value, long weight, DropReason reason) {
-        guarded(() -> {
-            switch (reason) {
-                case SIZE -> evicted(key, value, weight, RemovalCause.SIZE);
-                case EXPIRED ->
-                    evicted(key, value, weight, requireNonNullElse(options.immediateRemoval(), RemovalCause.EXPIRED));
-                default ->
-                    changed(
-                            key,
-                            value,
-                            unstored(key).anyMatch(offer -> offer.isPut)
-                                    ? RemovalCause.REPLACED
-                                    : RemovalCause.EXPLICIT);
-            }
-        });
-    }
-
-    @Override
-    public void replaced(Object key, Object value, @Nullable Object next) {
-        guarded(() -> changed(key, value, RemovalCause.REPLACED));
-    }
-
-    /** An exception of the application's key must not stop an invalidation. */
-    private void guarded(Runnable step) {
-        try {
-            step.run();
-        } catch (RuntimeException e) {
-            options.warn("a removal was not recorded", e);
+        switch (reason) {
+            case SIZE -> evicted(key, value, weight, RemovalCause.SIZE);
+            case EXPIRED ->
+                evicted(key, value, weight, requireNonNullElse(options.immediateRemoval(), RemovalCause.EXPIRED));
+            default -> changed(key, value, RemovalCause.EXPLICIT);
         }
     }
 
+    @Override
+    public void replaced(Object key, Object value) {
+        changed(key, value, RemovalCause.REPLACED);
+    }
+
     private void evicted(Object key, Object value, long weight, RemovalCause cause) {
-        report(key, value, cause);
-        options.stats().recordEviction(options.weigher() == null ? 1 : (int) weight, cause);
+        calls.report(key, value, cause);
+        Runnable count = () -> options.stats().recordEviction(options.weigher() == null ? 1 : (int) weight, cause);
+        if (hasOwnCounter) {
+            calls.add(count);
+        } else {
+            count.run();
+        }
     }
 
     /** An object that replaces itself stays in the cache. Guava reports it all the same. */
     private void changed(Object key, Object value, RemovalCause cause) {
-        if (options.isGuava() || unstored(key).noneMatch(offer -> offer.value == value)) {
-            report(key, value, cause);
-        }
-    }
-
-    private void report(Object key, Object value, RemovalCause cause) {
-        if (calls != null) {
-            calls.add(key, value, cause);
+        if (options.isGuava() || unstored(key, value) == null) {
+            calls.report(key, value, cause);
         }
     }
 }

@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
@@ -18,26 +20,48 @@ abstract class ExplicitRefreshContract extends RefreshContract {
     final List<Consumer<String>> refreshes = new ArrayList<>();
 
     @Test
-    final void overlapping_refreshes_load_one_at_a_time_and_readers_keep_hitting() {
+    final void readers_keep_hitting_while_refreshes_of_an_unchanged_row_overlap() {
         var cache = start();
         cache.read(KEY);
-        var running = new AtomicInteger();
-        var runningMax = new AtomicInteger();
+        var asked = new AtomicInteger();
         table.loadAs(row -> {
-            runningMax.accumulateAndGet(running.incrementAndGet(), Math::max);
-            var value = Unequal.WITH_TIME.apply(row);
-            running.decrementAndGet();
-            return value;
+            Threads.work(Traffic.LOAD_TIME);
+            return row;
         });
 
         try (var traffic = new Traffic(thread -> {
-            refreshes.get(0).accept(KEY);
+            if (thread % 2 == 0) {
+                asked.incrementAndGet();
+                refreshes.get(0).accept(KEY);
+            }
             cache.read(KEY);
         })) {
-            await().until(() -> table.loads() > 20);
+            await().until(() -> table.loads() > 100);
         }
 
-        assertThat(runningMax).hasValue(1);
+        assertThat(table.loads()).isLessThanOrEqualTo(1 + asked.get());
+        assertThat(warnings.about(CACHE)).isEmpty();
+    }
+
+    @Test
+    final void a_refresh_waits_for_no_other_and_the_slower_one_leaves_no_stale_value() {
+        var cache = start();
+        cache.read(KEY);
+        var second = new CompletableFuture<Boolean>();
+        table.duringNextLoad(() -> {
+            table.change(KEY);
+            second.completeAsync(() -> {
+                        refreshes.get(0).accept(KEY);
+                        return true;
+                    })
+                    .completeOnTimeout(false, 10, TimeUnit.SECONDS)
+                    .join();
+        });
+
+        refreshes.get(0).accept(KEY);
+
+        assertThat(second).isCompletedWithValue(true);
+        assertThat(cache.read(KEY)).isEqualTo(table.row(KEY));
     }
 
     @Test

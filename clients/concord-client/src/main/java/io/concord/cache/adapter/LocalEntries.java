@@ -8,11 +8,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The single values of a local cache, for the rules of direct calls, and for an adapter that shows the values to the application. Listeners,
- * expiries and snapshots need a cache without a key prefix. Set them before the first value is stored. No method counts as a use or checks the lease. No value here is a {@link io.concord.jcache.api.DerivedValue}.
+ * Access to the objects that one cache holds in the memory of this process. The rules of direct calls use it, and so does an adapter that
+ * shows the objects to the application. Listeners, expiries and snapshots need a cache without a key prefix. Set them before the first value
+ * is stored. No method counts as a use or checks the lease. No value here is a {@link io.concord.jcache.api.DerivedValue}.
  */
 public interface LocalEntries {
-    /** Computes the remaining time of each value in nanoseconds. It replaces the time to idle, and the time to live still applies. A direct put calls it under a monitor, so it must not block or use the cache. */
+    /** Computes the remaining time of each value in nanoseconds. It replaces the time to idle, and the time to live still applies. It runs under no lock. */
     interface Expiry {
         /** Gets the remaining time of the value that this one replaces. A put in a transaction has evicted that value already. */
         long afterWrite(Object key, Object value, long nowNanos, OptionalLong leftNanos);
@@ -27,8 +28,8 @@ public interface LocalEntries {
 
         void removed(Object key, Object value, long weight, DropReason reason);
 
-        /** Gets the next value, which may be the same object. It is null for the eviction by a put. */
-        void replaced(Object key, Object value, @Nullable Object next);
+        /** Reports that a put or a reload has removed the value. It may store the same object again. */
+        void replaced(Object key, Object value);
     }
 
     void expireBy(Expiry expiry);
@@ -37,7 +38,10 @@ public interface LocalEntries {
 
     @Nullable Object peek(Object key);
 
-    /** Runs the start of a direct put. No read misses the key meanwhile, and the new value counts as an update of the present one. */
+    /** Returns whether the key has this very object, and no put has begun to replace it. */
+    boolean isCurrent(Object key, Object value);
+
+    /** Runs the start of a direct put under no lock. Reads get the present value meanwhile, and the new value counts as its update. */
     CompletionStage<?> replace(Object key, Supplier<CompletionStage<?>> put);
 
     /** Notes that the next put of the key is the result of a refresh, for the warning about instances that evict each other. */

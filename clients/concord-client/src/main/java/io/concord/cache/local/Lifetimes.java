@@ -29,7 +29,7 @@ final class Lifetimes {
     private final ExpiryRules rules;
     private final long refreshNanos;
 
-    /** The remaining times of the values that puts are replacing. A put drops such a value before it stores the next one. */
+    /** The remaining times of the values that puts are replacing. A put that must wait for the cluster drops such a value first. */
     private final Map<Object, OptionalLong> replaced = new ConcurrentHashMap<>();
 
     private volatile LocalEntries.@Nullable Expiry ofApplication;
@@ -66,11 +66,12 @@ final class Lifetimes {
     }
 
     /** Starts a put, and lets its value count as an update of the present one. */
-    CompletionStage<?> replace(Object key, Supplier<CompletionStage<?>> put) {
-        var left = ofApplication == null ? OptionalLong.empty() : leftNanos(key, clock.getAsLong());
-        if (left.isEmpty()) {
+    CompletionStage<?> replace(LocalEntry present, Supplier<CompletionStage<?>> put) {
+        if (ofApplication == null) {
             return put.get();
         }
+        var key = present.key();
+        var left = OptionalLong.of(Math.max(0, present.leftNanos(clock.getAsLong())));
         replaced.put(key, left);
         return Stages.of(() -> put.get().thenApply(done -> true))
                 .whenComplete((done, failure) -> replaced.remove(key, left));

@@ -68,7 +68,6 @@ public final class LocalBackend implements Backend, NoticeSource {
     final AtomicLong changes = new AtomicLong();
     final KeyVersions versions;
     final MutualEvictions mutualEvictions;
-    final Replacements replacements = new Replacements();
     final Lifetimes lifetimes;
     private final StoreConnection connection;
     private final CacheStatistics statistics;

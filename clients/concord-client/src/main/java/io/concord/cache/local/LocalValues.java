@@ -83,7 +83,6 @@ public final class LocalValues implements ValueStore, LocalHits {
         boolean applied = writes.isApplied();
         var stored = hasPrefix ? entries.cluster.stored(key) : key;
         var entry = map.get(stored, now);
-        entry = entry != null ? entry : findAfterPut(key, stored);
         if (entry == null) {
             return applied ? ifAbsent : null;
         }
@@ -94,17 +93,6 @@ public final class LocalValues implements ValueStore, LocalHits {
         lifetimes.read(entry, now);
         (statistics.isEnabled() ? cache.hitsInStatistics : cache.hits).increment();
         return entry.value();
-    }
-
-    private @Nullable LocalEntry findAfterPut(Object key, Object storedKey) {
-        if (!entries.replacements.haveBegun()) {
-            return null;
-        }
-        return entries.replacements.during(key, () -> {
-            // The wait can outlast the lease.
-            long now = connection.nanoTime();
-            return cache.isLeased(now) ? map.get(storedKey, now) : null;
-        });
     }
 
     /** A change can end between the lookup and the test, so the entry must still be there afterwards. */

@@ -30,20 +30,26 @@ public record MapAccess(LocalBackend entries) implements LocalEntries {
 
     @Override
     public @Nullable Object peek(Object key) {
-        var value = peekAtOnce(key);
-        return value != null || !entries.replacements.haveBegun()
-                ? value
-                : entries.replacements.during(key, () -> peekAtOnce(key));
-    }
-
-    private @Nullable Object peekAtOnce(Object key) {
-        var entry = entries.map.peek(entries.cluster.stored(key), entries.clock());
+        var entry = entryOf(key);
         return entry == null ? null : DerivedValue.plain(entry.value());
     }
 
     @Override
+    public boolean isCurrent(Object key, Object value) {
+        var entry = entryOf(key);
+        return entry != null && !entry.isLeaving() && DerivedValue.plain(entry.value()) == value;
+    }
+
+    private @Nullable LocalEntry entryOf(Object key) {
+        return entries.map.peek(entries.cluster.stored(key), entries.clock());
+    }
+
+    @Override
     public CompletionStage<?> replace(Object key, Supplier<CompletionStage<?>> put) {
-        return entries.replacements.during(key, () -> entries.lifetimes.replace(key, put));
+        var present = entryOf(key);
+        return present == null
+                ? put.get()
+                : entries.map.replace(present, () -> entries.lifetimes.replace(present, put));
     }
 
     @Override

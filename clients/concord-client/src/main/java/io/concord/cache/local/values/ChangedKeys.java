@@ -171,6 +171,10 @@ public final class ChangedKeys {
         return last(fingerprint).stampOfRemoval > since || all > since;
     }
 
+    boolean isInOwnPut() {
+        return isOwnPut;
+    }
+
     /** Runs the invalidations of a put whose value this instance stores. */
     public void asOwnPut(Runnable invalidations) {
         isOwnPut = true;

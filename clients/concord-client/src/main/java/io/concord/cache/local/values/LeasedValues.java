@@ -203,11 +203,11 @@ public final class LeasedValues implements NearCacheStatistics {
 
     /** Drops values before a change by the application. Its notice then reaches the other maps, like other instances. */
     public void drop(LocalMap map, int fingerprint) {
-        map.invalidate(fingerprint, Long.MAX_VALUE, reasonOfChange(fingerprint));
+        map.invalidate(new Slot(fingerprint, Long.MAX_VALUE), reasonOfChange(fingerprint), true);
     }
 
     public void drop(int fingerprint, DropReason reason) {
-        inAllMaps(map -> map.invalidate(fingerprint, Long.MAX_VALUE, reason));
+        inAllMaps(map -> map.invalidate(new Slot(fingerprint, Long.MAX_VALUE), reason, false));
     }
 
     private DropReason reasonOfChange(int fingerprint) {
@@ -244,7 +244,7 @@ public final class LeasedValues implements NearCacheStatistics {
     /** Records before it removes, so that a concurrent {@link #keep} is either refused or undone. */
     private void invalidate(Slot slot, DropReason reason) {
         changed.record(slot.fingerprint(), slot.stamp(), slot.digest());
-        inAllMaps(map -> map.invalidate(slot.fingerprint(), slot.stamp(), slot.digest(), reason));
+        inAllMaps(map -> map.invalidate(slot, reason, changed.isInOwnPut()));
     }
 
     private void invalidateAll(long stamp, DropReason reason) {

@@ -7,7 +7,7 @@ import io.concord.core.operation.Invalidated.Slot;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A value of a {@link LocalMap}, which can be stored once. A cache can have millions, so the fields that few entries need are in
+ * One cached object with its key and its expiry. A {@link LocalMap} can store it once. A cache can have millions, so the fields that few entries need are in
  * {@link Extras} and {@link Sliding}. Call the public setters before the put.
  */
 public sealed class LocalEntry extends EvictionOrder.Item {
@@ -28,6 +28,9 @@ public sealed class LocalEntry extends EvictionOrder.Item {
 
     /** Whether a put has spared this entry since its digest was last tested. */
     volatile boolean isSpared;
+
+    /** Whether a put has invalidated this entry, which stays readable until that put has stored its value. */
+    volatile boolean isLeaving;
 
     Object key;
     long weight;
@@ -235,6 +238,10 @@ public sealed class LocalEntry extends EvictionOrder.Item {
     public long leftNanos(long nowNanos) {
         long left = endNanos - nowNanos;
         return this instanceof Sliding sliding ? Math.min(left, sliding.slidingEndNanos - nowNanos) : left;
+    }
+
+    public boolean isLeaving() {
+        return isLeaving;
     }
 
     public boolean isProlongable() {

@@ -1,5 +1,7 @@
 package io.concord.cache.local.values;
 
+import static java.util.Objects.requireNonNull;
+
 import io.concord.cache.adapter.LocalEntries;
 import io.concord.cache.near.EvictionOrder;
 import io.concord.cache.setup.TierSizes;
@@ -43,6 +45,10 @@ public final class LocalMap {
 
     /** Null unless the cache replaces an off-heap or disk tier. */
     private volatile TierBudget.@Nullable Share share;
+
+    // Justification: each map has its own, which holds an entry only during a put.
+    @SuppressWarnings("ThreadLocalUsage")
+    private final ThreadLocal<@Nullable LocalEntry> replacedByThread = new ThreadLocal<>();
 
     /** Finds the key of an entry by its identity and its original hash code. */
     private record SameKey(LocalEntry entry) {
@@ -174,6 +180,28 @@ public final class LocalMap {
     }
 
     /**
+     * Runs a put that invalidates the key of an entry, and then stores the next value. A read in between would miss and load. So the put's
+     * own invalidations leave the entry in place until this method returns. All other invalidations remove it at once.
+     */
+    public <T> T replace(LocalEntry present, Supplier<T> put) {
+        var outer = replacedByThread.get();
+        replacedByThread.set(present);
+        try {
+            return put.get();
+        } finally {
+            var last = requireNonNull(replacedByThread.get());
+            replacedByThread.set(outer);
+            locked(() -> dropIfLeaving(last));
+        }
+    }
+
+    private void dropIfLeaving(@Nullable LocalEntry entry) {
+        if (entry != null && entry.isLeaving && contains(entry)) {
+            dropForPut(entry);
+        }
+    }
+
+    /**
      * Stores an entry, and removes others if the map is full. Returns whether it was stored.
      *
      * @param allowed receives the unexpired entry of the key, if any. No invalidation runs between this test and the put
@@ -202,6 +230,7 @@ public final class LocalMap {
         }
         if (entry.weight > weightMax) {
             // The listener sees an eviction. After a refusal, the caller would offer the value again.
+            dropIfLeaving(old);
             reportStored(entry);
             report(entry, DropReason.SIZE);
             return true;
@@ -215,7 +244,11 @@ public final class LocalMap {
             entry.key = replaced.key;
             if (!replaced.removed) {
                 unlink(replaced);
-                reportReplaced(replaced, entry, nowNanos);
+                if (replaced.isLive(nowNanos)) {
+                    reportReplaced(replaced, replaced.isLeaving);
+                } else {
+                    report(replaced, DropReason.EXPIRED);
+                }
             }
         }
         while (size >= entriesMax || weight > weightMax - entry.weight) {
@@ -232,11 +265,10 @@ public final class LocalMap {
         }
     }
 
-    private void reportReplaced(LocalEntry old, LocalEntry next, long nowNanos) {
-        if (!old.isLive(nowNanos)) {
-            report(old, DropReason.EXPIRED);
-        } else if (listener != null) {
-            listener.replaced(old.key, DerivedValue.plain(old.value), DerivedValue.plain(next.value));
+    private void reportReplaced(LocalEntry entry, boolean isByPut) {
+        countDrops(DropReason.EVICTED, isByPut ? 1 : 0);
+        if (listener != null) {
+            listener.replaced(entry.key, DerivedValue.plain(entry.value));
         }
     }
 
@@ -248,7 +280,10 @@ public final class LocalMap {
     /** Returns whether this caller may refresh the entry. No other caller may do so for {@code heldNanos}. */
     public boolean claimRefresh(LocalEntry entry, long afterNanos, long heldNanos, long nowNanos) {
         return locked(() -> {
-            boolean isFree = entry.isDueForRefresh(afterNanos, nowNanos) && contains(entry) && !entry.isSpared;
+            boolean isFree = entry.isDueForRefresh(afterNanos, nowNanos)
+                    && contains(entry)
+                    && !entry.isSpared
+                    && !entry.isLeaving;
             if (isFree) {
                 entry.refreshIn(heldNanos, nowNanos);
             }
@@ -278,14 +313,14 @@ public final class LocalMap {
         });
     }
 
-    /** Removes the entries that have this fingerprint and a lower stamp. */
-    void invalidate(int fingerprint, long stamp, DropReason reason) {
-        invalidate(fingerprint, stamp, Slot.NO_DIGEST, reason);
-    }
-
-    /** Like {@link #invalidate(int, long, DropReason)}, but spares the entries whose values have this digest. */
-    void invalidate(int fingerprint, long stamp, long digest, DropReason reason) {
-        locked(() -> dropOlder(byFingerprint.get(fingerprint), stamp, digest, reason));
+    /**
+     * Removes the entries that have the fingerprint and a lower stamp. Spares those whose values have the digest.
+     *
+     * @param mayBeOwnPut whether the invalidation can be a part of a put on this thread, see {@link #replace}
+     */
+    void invalidate(Slot slot, DropReason reason, boolean mayBeOwnPut) {
+        var replaced = mayBeOwnPut ? replacedByThread.get() : null;
+        locked(() -> dropOlder(byFingerprint.get(slot.fingerprint()), slot, reason, replaced));
     }
 
     long count(int fingerprint, long nowNanos) {
@@ -298,7 +333,7 @@ public final class LocalMap {
     void invalidateAll(long stamp, DropReason reason) {
         locked(() -> {
             if (newestStamp >= stamp) {
-                dropOlder(List.copyOf(byKey.values()), stamp, Slot.NO_DIGEST, reason);
+                dropOlder(List.copyOf(byKey.values()), new Slot(0, stamp), reason, null);
                 return;
             }
             // A writer waits for this, and single removals from a large cache would take too long.
@@ -408,14 +443,18 @@ public final class LocalMap {
         drops[reason.ordinal()] += number;
     }
 
-    private void dropOlder(List<LocalEntry> entries, long stamp, long digest, DropReason reason) {
+    private void dropOlder(List<LocalEntry> entries, Slot slot, DropReason reason, @Nullable LocalEntry replaced) {
         for (var entry : entries) {
-            if (entry.stamp() >= stamp) {
+            if (entry.stamp() >= slot.stamp()) {
                 continue;
             }
-            if (digest == Slot.NO_DIGEST) {
+            // Another put may have stored an entry meanwhile. That entry has the same key object.
+            if (replaced != null && entry.key == replaced.key) {
+                entry.isLeaving = true;
+                replacedByThread.set(entry);
+            } else if (slot.digest() == Slot.NO_DIGEST && !entry.isLeaving) {
                 drop(entry, reason);
-            } else if (!entry.spare(digest)) {
+            } else if (!entry.spare(slot.digest())) {
                 dropForPut(entry);
             }
         }
@@ -432,10 +471,7 @@ public final class LocalMap {
 
     private void dropForPut(LocalEntry entry) {
         takeOut(entry);
-        countDrops(DropReason.EVICTED, 1);
-        if (listener != null) {
-            listener.replaced(entry.key, DerivedValue.plain(entry.value), null);
-        }
+        reportReplaced(entry, true);
     }
 
     private void report(LocalEntry entry, DropReason reason) {

@@ -3,6 +3,7 @@ package io.concord.cache.local.values;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.concord.cache.setup.TierSizes;
+import io.concord.core.operation.Invalidated.Slot;
 import io.concord.jcache.api.DropReason;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -105,7 +106,7 @@ class LocalMapTest {
         first.items().add("spade");
         comparisons.set(0);
 
-        map.invalidate(7, 2, DropReason.EVICTED);
+        map.invalidate(new Slot(7, 2), DropReason.EVICTED, false);
 
         assertThat(has(new Basket(List.of(), comparisons))).isFalse();
         assertThat(comparisons)
@@ -135,7 +136,7 @@ class LocalMapTest {
                 map.invalidateAll(stamp, DropReason.CLEARED);
                 model.values().removeIf(entry -> entry.stamp() < stamp);
             } else if (kind < 20) {
-                map.invalidate(fingerprint, stamp, DropReason.EVICTED);
+                map.invalidate(new Slot(fingerprint, stamp), DropReason.EVICTED, false);
                 model.values()
                         .removeIf(entry -> entry.stamp() < stamp
                                 && IntStream.of(entry.fingerprints()).anyMatch(own -> own == fingerprint));
@@ -187,7 +188,7 @@ class LocalMapTest {
         var fingerprints = new Random(1).ints().distinct().limit(6_000).toArray();
         IntStream.of(fingerprints).forEach(key -> large.put(entry(key, 1, key), now, old -> true));
 
-        IntStream.of(fingerprints).forEach(key -> large.invalidate(key, 2, DropReason.EVICTED));
+        IntStream.of(fingerprints).forEach(key -> large.invalidate(new Slot(key, 2), DropReason.EVICTED, false));
 
         assertThat(large.size()).isZero();
     }
@@ -217,7 +218,7 @@ class LocalMapTest {
             map.put(entry(i % 150, stamp, i, -1), now, old -> begun.get() == stamp);
             if (i % 200 == 0) {
                 long next = begun.incrementAndGet();
-                map.invalidate(-1, next, DropReason.EVICTED);
+                map.invalidate(new Slot(-1, next), DropReason.EVICTED, false);
                 finished.accumulateAndGet(next, Math::max);
             }
             long oldest = finished.get();
