@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 // Justification: the resources of the tests only mark a span of time.
 @SuppressWarnings("try")
 abstract class AdapterContract<C extends CacheUnderTest> {
-    static final String CACHE = "prices";
+    static final String CACHE = Binding.CACHE;
     static final String KEY = "tea";
 
     /** Allows for the engine's fixed tables and for the threads. */

@@ -23,6 +23,10 @@ record Calls(
         this(reading, putting, evicting, () -> {});
     }
 
+    Calls(Instance instance) {
+        this(instance::read, instance::put, instance::evict, instance::close);
+    }
+
     @Override
     public Object read(String key) {
         return requireNonNull(reading.apply(key));

@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.concord.spring.ConcordCacheManager;
-import io.concord.spring.ConcordCachePostProcessor;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,61 +15,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.cache.Cache;
-import org.springframework.cache.annotation.CacheEvict;
-import org.springframework.cache.annotation.CachePut;
-import org.springframework.cache.annotation.Cacheable;
-import org.springframework.cache.annotation.EnableCaching;
-import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** The contract for Spring's annotations and its {@link Cache}. */
 class SpringTest {
-    @EnableCaching
-    static class Prices {
-        private final Table table;
-
-        Prices(Table table) {
-            this.table = table;
-        }
-
-        @Cacheable(AdapterContract.CACHE)
-        public Object read(String key) {
-            return table.load(key);
-        }
-
-        @CachePut(cacheNames = AdapterContract.CACHE, key = "#p0")
-        public Object put(String key, Object value) {
-            return value;
-        }
-
-        @CacheEvict(AdapterContract.CACHE)
-        public void evict(String key) {}
-    }
-
-    private static AnnotationConfigApplicationContext application(CacheManager manager) {
-        var context = new AnnotationConfigApplicationContext();
-        context.registerBean(
-                ConcordCacheManager.class,
-                () -> ConcordCacheManager.builder(manager).build());
-        context.registerBean(ConcordCachePostProcessor.class);
-        return context;
-    }
-
-    private static Cache cacheOf(AnnotationConfigApplicationContext context) {
-        context.refresh();
-        return requireNonNull(context.getBean(ConcordCacheManager.class).getCache(AdapterContract.CACHE));
-    }
-
     @Nested
     class Annotations extends RefreshContract {
         @Override
         CacheUnderTest open(CacheManager manager) {
-            var context = application(manager);
-            context.registerBean(Prices.class, table);
-            context.refresh();
-            var prices = context.getBean(Prices.class);
-            return new Calls(prices::read, prices::put, prices::evict, context::close);
+            return Binding.SPRING.open(manager, table);
         }
     }
 
@@ -78,9 +32,7 @@ class SpringTest {
     class GetWithLoader extends RefreshContract {
         @Override
         CacheUnderTest open(CacheManager manager) {
-            var context = application(manager);
-            var cache = cacheOf(context);
-            return new Calls(key -> cache.get(key, () -> table.load(key)), cache::put, cache::evict, context::close);
+            return Binding.SPRING_WITH_LOADER.open(manager, table);
         }
     }
 
@@ -95,9 +47,11 @@ class SpringTest {
         @Override
         DirectPutCache open(CacheManager manager) {
             database.setMaxConnections(20);
-            var context = application(manager);
-            context.registerBean(DataSourceTransactionManager.class, () -> transactions);
-            var cache = cacheOf(context);
+            var context = Binding.spring(
+                    manager,
+                    application -> application.registerBean(DataSourceTransactionManager.class, () -> transactions));
+            var cache =
+                    requireNonNull(context.getBean(ConcordCacheManager.class).getCache(CACHE));
             caches.add(cache);
             return new DirectPutCache(
                     table, new Calls(key -> cache.get(key, Object.class), cache::put, cache::evict, context::close));

@@ -9,6 +9,8 @@ import io.concord.client.Codec;
 import io.concord.client.Concord;
 import io.concord.client.Entries;
 import io.concord.client.Tags;
+import io.concord.contract.Binding;
+import io.concord.contract.Instance;
 import io.concord.contract.Warnings;
 import io.concord.embedded.EmbeddedConcord;
 import io.concord.jcache.ConcordCachingProvider;
@@ -18,9 +20,6 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Properties;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BiConsumer;
-import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.stream.IntStream;
 import javax.cache.CacheManager;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The rules for each adapter that has a loader. */
 abstract class SharedContract {
-    static final String CACHE = "carts";
+    static final String CACHE = Binding.CACHE;
 
     /** The store has room for about 20 such values. */
     static final String LARGE = "x".repeat(50_000);
@@ -42,38 +41,17 @@ abstract class SharedContract {
             .start();
     final Concord client = store.connect();
     final Source source = new Source();
-    final Deque<AutoCloseable> open = new ArrayDeque<>();
+    private final Deque<AutoCloseable> open = new ArrayDeque<>();
 
     /** The database, which has one row for all keys. */
-    static final class Source {
+    static final class Source implements Binding.Loader {
         final AtomicInteger loads = new AtomicInteger();
         volatile @Nullable Object row = "old";
 
-        @Nullable Object load() {
+        @Override
+        public @Nullable Object load(Object key) {
             loads.incrementAndGet();
             return row;
-        }
-    }
-
-    /** The calls of one instance. */
-    record Instance(
-            Function<Object, @Nullable Object> reading, BiConsumer<Object, Object> putting, Consumer<Object> evicting) {
-        @Nullable Object read(Object key) {
-            return reading.apply(key);
-        }
-
-        /** The second read waits for the fill. */
-        void load(Object key) {
-            read(key);
-            read(key);
-        }
-
-        void put(Object key, Object value) {
-            putting.accept(key, value);
-        }
-
-        void evict(Object key) {
-            evicting.accept(key);
         }
     }
 
@@ -98,7 +76,9 @@ abstract class SharedContract {
         }
         var manager = new ConcordCachingProvider().getCacheManager(null, null, properties);
         open.push(manager);
-        return open(manager);
+        var instance = open(manager);
+        open.push(instance);
+        return instance;
     }
 
     @AfterEach
@@ -177,7 +157,7 @@ abstract class SharedContract {
                 .filteredOn(line -> line.contains("remove-limit"))
                 .singleElement()
                 .asString()
-                .endsWith("run: concord namespace remove-limit carts max-entries");
+                .endsWith("run: concord namespace remove-limit prices max-entries");
     }
 
     @Test

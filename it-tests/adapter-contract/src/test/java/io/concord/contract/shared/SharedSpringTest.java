@@ -4,66 +4,30 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.concord.contract.Binding;
+import io.concord.contract.Instance;
 import io.concord.spring.ConcordCacheManager;
-import io.concord.spring.ConcordCachePostProcessor;
-import java.util.concurrent.TimeUnit;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.stream.IntStream;
 import javax.cache.CacheManager;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.springframework.cache.Cache;
-import org.springframework.cache.annotation.CacheEvict;
-import org.springframework.cache.annotation.CachePut;
-import org.springframework.cache.annotation.Cacheable;
-import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 
 /** The contract for Spring's annotations. */
 class SharedSpringTest extends MethodContract {
-    @EnableCaching
-    static class Carts {
-        private final Source source;
-
-        Carts(Source source) {
-            this.source = source;
-        }
-
-        @Cacheable(CACHE)
-        public @Nullable Object read(Object key) {
-            return source.load();
-        }
-
-        @Cacheable(CACHE)
-        public @Nullable Object readUnit(TimeUnit key) {
-            return source.load();
-        }
-
-        @CachePut(cacheNames = CACHE, key = "#p0")
-        public Object put(Object key, Object value) {
-            return value;
-        }
-
-        @CacheEvict(CACHE)
-        public void evict(Object key) {}
-    }
+    private final Deque<AnnotationConfigApplicationContext> contexts = new ArrayDeque<>();
 
     @Override
     Instance open(CacheManager manager) {
-        var context = new AnnotationConfigApplicationContext();
-        open.push(context);
-        context.registerBean(
-                ConcordCacheManager.class,
-                () -> ConcordCacheManager.builder(manager).build());
-        context.registerBean(ConcordCachePostProcessor.class);
-        context.registerBean(Carts.class, source);
-        context.refresh();
-        var carts = context.getBean(Carts.class);
-        return new Instance(carts::read, carts::put, carts::evict);
+        contexts.push(Binding.spring(manager));
+        return Binding.annotations(contexts.getFirst(), source);
     }
 
     private Cache cacheOfLastInstance(String name) {
-        var context = (AnnotationConfigApplicationContext) open.getFirst();
-        return requireNonNull(context.getBean(ConcordCacheManager.class).getCache(name));
+        return requireNonNull(
+                contexts.getFirst().getBean(ConcordCacheManager.class).getCache(name));
     }
 
     @Test
