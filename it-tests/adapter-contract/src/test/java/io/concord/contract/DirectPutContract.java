@@ -5,15 +5,19 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.concord.jcache.api.Outage;
+import io.netty.util.concurrent.FastThreadLocalThread;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The rules for an adapter whose application loads with {@code get} and {@code put}. */
 // Justification: some resources of the tests only mark a span of time.
@@ -103,6 +107,52 @@ abstract class DirectPutContract extends AdapterContract<DirectPutCache> {
     }
 
     @Test
+    @Tag("wide")
+    final void event_loops_never_wait_and_the_log_names_their_endless_loads() {
+        var cache = start();
+        table.loadAs(Unequal.WITH_TIME);
+        var waits = new AtomicInteger();
+
+        try (var traffic = new Traffic(FastThreadLocalThread::new, thread -> {
+            long before = Threads.waitsOfThisThread();
+            var value = cache.get(KEY);
+            // A read can wait for a few locks, but it polls many times for a load.
+            waits.addAndGet(Threads.waitsOfThisThread() - before > 8 ? 1 : 0);
+            if (value == null) {
+                cache.put(KEY, table.load(KEY));
+            }
+        })) {
+            await().atMost(Duration.ofSeconds(30))
+                    .until(() -> waits.get() > 0 || !warnings.about(CACHE).isEmpty());
+        }
+
+        assertThat(waits).hasValue(0);
+        assertThat(warnings.about(CACHE)).singleElement().asString().contains("again and again", "put-after-miss=load");
+    }
+
+    @Test
+    @Tag("wide")
+    final void if_waiting_threads_hold_what_the_loader_needs_the_loads_stop_or_the_log_names_them() {
+        var cache = start();
+        table.loadAs(Unequal.WITH_TIME);
+        var pool = new Semaphore(4, true);
+
+        try (var traffic = new Traffic(thread -> {
+            if (thread % 2 == 0) {
+                pool.acquireUninterruptibly();
+                cache.read(KEY);
+                pool.release();
+            } else if (cache.get(KEY) == null) {
+                pool.acquireUninterruptibly();
+                cache.put(KEY, table.load(KEY));
+                pool.release();
+            }
+        })) {
+            traffic.awaitEndOfLoadsOr(table, () -> !warnings.about(CACHE).isEmpty());
+        }
+    }
+
+    @Test
     final void under_steady_traffic_two_instances_stop_loading_equal_values() {
         var caches = List.of(start(), start());
         table.loadAs(row -> {
@@ -176,7 +226,7 @@ abstract class DirectPutContract extends AdapterContract<DirectPutCache> {
         var loaded = table.load(KEY);
         table.change(KEY);
         writer.evict(KEY);
-        longKeys(0, 5_000).forEach(reader::get);
+        longKeys(0, 10_000).forEach(reader::get);
 
         reader.put(KEY, loaded);
 
@@ -187,7 +237,7 @@ abstract class DirectPutContract extends AdapterContract<DirectPutCache> {
     final void after_more_misses_than_a_cache_remembers_no_put_is_lost() {
         var cache = start();
         assertThat(cache.get(KEY)).isNull();
-        longKeys(0, 5_000).forEach(cache::get);
+        longKeys(0, 10_000).forEach(cache::get);
 
         cache.put(KEY, "first");
         cache.put(KEY, "second");
@@ -196,6 +246,29 @@ abstract class DirectPutContract extends AdapterContract<DirectPutCache> {
 
         assertThat(cache.get(KEY)).isEqualTo("second");
         assertThat(cache.get("coffee")).isEqualTo("third");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    @Tag("wide")
+    final void beside_200_threads_that_look_up_absent_keys_a_batch_undoes_no_eviction(boolean readsAgain) {
+        var reader = start();
+        var writer = start();
+        var batch = IntStream.range(0, 100).mapToObj(number -> "tea-" + number).collect(Collectors.toSet());
+        assertThat(reader.getAll(batch)).isEmpty();
+        batch.forEach(writer::evict);
+        try (var threads = new Threads(200)) {
+            threads.startAll(thread -> longKeys(thread, 100).forEach(reader::get))
+                    .join();
+
+            for (var key : batch) {
+                if (!readsAgain || reader.get(key) == null) {
+                    reader.put(key, "stale");
+                }
+            }
+        }
+
+        assertThat(reader.getAll(batch)).isEmpty();
     }
 
     @Test

@@ -8,6 +8,8 @@ import io.concord.spring.ConcordCachePostProcessor;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.ThreadLocalRandom;
 import javax.cache.CacheManager;
 import org.h2.jdbcx.JdbcConnectionPool;
 import org.junit.jupiter.api.AutoClose;
@@ -117,6 +119,31 @@ class SpringTest {
                         cache.read(KEY);
                         Threads.work(Duration.ofMillis(2));
                     }))) {
+                traffic.awaitEndOfLoads(table);
+            }
+
+            assertThat(warnings.about(CACHE)).isEmpty();
+        }
+
+        @Test
+        void loads_stop_although_transactions_can_hold_all_connections() {
+            var cache = start();
+            table.loadAs(Unequal.WITH_TIME);
+            var pool = new Semaphore(4, true);
+            var template = new TransactionTemplate(transactions);
+
+            try (var traffic = new Traffic(thread -> {
+                if (ThreadLocalRandom.current().nextBoolean()) {
+                    pool.acquireUninterruptibly();
+                    template.executeWithoutResult(status -> cache.read(KEY));
+                    pool.release();
+                } else if (cache.get(KEY) == null) {
+                    pool.acquireUninterruptibly();
+                    var value = table.load(KEY);
+                    pool.release();
+                    cache.put(KEY, value);
+                }
+            })) {
                 traffic.awaitEndOfLoads(table);
             }
 

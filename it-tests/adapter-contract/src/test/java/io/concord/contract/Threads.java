@@ -1,10 +1,12 @@
 package io.concord.contract;
 
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
@@ -16,7 +18,22 @@ final class Threads implements AutoCloseable {
     private final List<ExecutorService> all;
 
     Threads(int count) {
-        all = Stream.generate(Executors::newSingleThreadExecutor).limit(count).toList();
+        this(count, Executors.defaultThreadFactory());
+    }
+
+    Threads(int count, ThreadFactory factory) {
+        all = Stream.generate(() -> Executors.newSingleThreadExecutor(factory))
+                .limit(count)
+                .toList();
+    }
+
+    /** Returns how often this thread has been parked. */
+    // Justification: Java 17 lacks threadId.
+    @SuppressWarnings("deprecation")
+    static long waitsOfThisThread() {
+        return ManagementFactory.getThreadMXBean()
+                .getThreadInfo(Thread.currentThread().getId())
+                .getWaitedCount();
     }
 
     /** Stands for work that takes time, such as a query. No test waits for a condition in this way. */

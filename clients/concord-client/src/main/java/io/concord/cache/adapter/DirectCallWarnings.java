@@ -62,7 +62,7 @@ final class DirectCallWarnings {
         }
     }
 
-    void slowLoadsOverlap() {
+    void loadsDoNotStop() {
         entries.warnOnce(
                 "loads a key again and again with get and put",
                 "the loads overlap, and each can be a change, so their puts evict each other. Load with @Cacheable or"

@@ -33,7 +33,7 @@ public final class DirectCalls implements LocalHits {
     private record Local(LocalEntries entries, SingleFlight loads, DirectCallWarnings warnings) {
         static Local of(LocalEntries entries) {
             var warnings = new DirectCallWarnings(entries);
-            return new Local(entries, new SingleFlight(warnings::slowLoadsOverlap), warnings);
+            return new Local(entries, new SingleFlight(warnings::loadsDoNotStop), warnings);
         }
     }
 
@@ -72,11 +72,9 @@ public final class DirectCalls implements LocalHits {
         return get(key, true, read);
     }
 
-    /** Like {@link #get(Object, Supplier)}, with a choice for threads that must not block. */
+    /** Like {@link #get(Object, Supplier)}, for an adapter that knows more threads that must not block than {@link SingleFlight} does. */
     public @Nullable Object get(Object key, boolean mayWait, Supplier<@Nullable Object> read) {
-        if (mayWait) {
-            awaitTurn(List.of(key));
-        }
+        awaitTurn(List.of(key), mayWait);
         Object value = null;
         try {
             value = read.get();
@@ -98,7 +96,7 @@ public final class DirectCalls implements LocalHits {
 
     /** Like {@link #get}, for several keys. The read returns only the keys that have a value. */
     public <K, V> Map<K, V> getAll(Set<? extends K> keys, Supplier<Map<K, V>> read) {
-        awaitTurn(keys);
+        awaitTurn(keys, true);
         var found = read.get();
         found.keySet().forEach(this::hit);
         if (found.size() < keys.size()) {
@@ -107,10 +105,10 @@ public final class DirectCalls implements LocalHits {
         return found;
     }
 
-    private void awaitTurn(Collection<?> keys) {
+    private void awaitTurn(Collection<?> keys, boolean mayWait) {
         if (local != null && !local.loads().isEmpty()) {
             var entries = local.entries();
-            local.loads().await(keys, policy, key -> entries.peek(key) == null && misses.find(key) == null);
+            local.loads().await(keys, policy, mayWait, key -> entries.peek(key) == null && misses.find(key) == null);
         }
     }
 
@@ -141,15 +139,8 @@ public final class DirectCalls implements LocalHits {
     public void missed(Collection<?> keys, long stamp) {
         if (local == null || !cache.isLocal()) {
             misses.forget();
-        } else {
-            keys.forEach(local.loads()::missed);
         }
-        if (putAfterMissIsLoad) {
-            // The put after a dropped miss would send a message.
-            misses.missedBeyondLimit(keys, stamp);
-        } else {
-            misses.missed(keys, stamp);
-        }
+        misses.missed(keys, stamp);
     }
 
     /** Notes a miss after which a put can also be a change, even with {@code put-after-miss=load}. */
@@ -218,7 +209,9 @@ public final class DirectCalls implements LocalHits {
         if (policy.availability().rollsBack() && !cache.keepsEntries() && cannotWrite(policy.transaction())) {
             put = put.ofReader();
         }
-        return local == null || !cache.isLocal() ? put : put.thenRun(reportOfLoad(local, key, miss));
+        return local != null && cache.isLocal() && local.loads().isRepeated(key)
+                ? put.thenRun(reportOfLoad(local, key, miss))
+                : put;
     }
 
     private static boolean cannotWrite(@Nullable CacheTransaction transaction) {
@@ -256,6 +249,9 @@ public final class DirectCalls implements LocalHits {
      * After a removal the first miss still counts, because Shiro reads the key again between its load and its put.
      */
     private long stampOfPut(Object key, Miss miss) {
+        if (miss.lastStamp() == miss.stamp()) {
+            return miss.stamp();
+        }
         // The stamp comes first, so that the engine sees each removal that the test does not.
         long renewed = Math.min(miss.lastStamp(), cache.stamp());
         return renewed <= miss.stamp()
@@ -270,10 +266,9 @@ public final class DirectCalls implements LocalHits {
         var oldestData = policy.oldestData();
         long stamp =
                 oldestData.isEmpty() ? miss.stamp() : Math.min(miss.stamp(), cache.stampAt(oldestData.getAsLong()));
-        var load = new SingleFlight.Load(
-                Thread.currentThread(),
-                System.nanoTime() - (clock() - miss.nanos()),
-                miss.isLastRead() && parts.entries().isChangedSince(key, stamp));
-        return () -> parts.loads().putEnded(key, load);
+        var thread = Thread.currentThread();
+        long missedNanos = System.nanoTime() - (clock() - miss.nanos());
+        boolean isOverlapping = miss.isLastRead() && parts.entries().isChangedSince(key, stamp);
+        return () -> parts.loads().putEnded(key, thread, missedNanos, isOverlapping);
     }
 }

@@ -8,18 +8,21 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.WeakHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The misses of each thread in one cache that no put has followed. If the thread then puts one of these keys, the value may be a load.
- * All threads together keep about a megabyte of misses. Beyond that, {@link DroppedMisses} stands in for the older ones. Thread-safe.
+ * Remembers for each thread the keys that it has not found in one cache, and has not put since. If the thread then puts one of these keys,
+ * the value may be a load. All threads together keep about four megabytes of misses. Beyond that, {@link DroppedMisses} stands in for the oldest
+ * misses of the threads that have many. The misses of the last ten seconds stay while they need less than half of the limit. Thread-safe.
  */
 public final class DirectMisses {
-
-    private static final long BYTES_MAX = 1 << 20;
+    private static final long BYTES_MAX = 4 << 20;
+    private static final long BYTES_PER_CHECK = BYTES_MAX / 8;
+    private static final long YOUNG_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final int BYTES_WITHOUT_KEY = 120;
     private static final int BUCKETS = 512;
 
@@ -37,10 +40,16 @@ public final class DirectMisses {
     private final LongSupplier clock;
     private volatile boolean hasDropped;
 
-    /** @param miss null if the thread has changed the key since its last miss, so that no dropped miss counts for it */
-    private record Noted(@Nullable Miss miss, int hash, long bytes) {
-        Noted with(@Nullable Miss next) {
-            return new Noted(next, hash, bytes);
+    private static final class Noted {
+        final int hash;
+
+        /** Null if the thread has changed the key since its last miss, so that no dropped miss counts for it. */
+        @Nullable Miss miss;
+
+        int bytes;
+
+        Noted(int hash) {
+            this.hash = hash;
         }
     }
 
@@ -53,49 +62,60 @@ public final class DirectMisses {
     private final class OfThread {
         private final DroppedMisses dropped = new DroppedMisses();
         private Map<Object, Noted> byKey = new LinkedHashMap<>();
-        private long bytes;
+        private volatile long bytes;
+
+        /** The key of the newest miss. A put usually follows at once, so only the next miss measures its size. */
+        private @Nullable Object unmeasured;
 
         /** The last key that the thread has seen since its last miss, if there are dropped misses. */
         private @Nullable Object lastSeen;
 
         synchronized void add(Object key, Miss miss) {
-            var known = byKey.get(key);
-            if (known == null) {
-                note(key, miss);
-            } else {
-                byKey.put(
-                        key,
-                        known.with(known.miss() == null ? miss : known.miss().then(miss)));
-            }
+            var noted = note(key);
+            noted.miss = noted.miss == null ? miss : noted.miss.then(miss);
             lastSeen = null;
         }
 
-        private void note(Object key, @Nullable Miss miss) {
-            var noted =
-                    new Noted(miss, key.hashCode(), BYTES_WITHOUT_KEY + HeapSize.of(key, key, BYTES_MAX, type -> {}));
-            byKey.put(key, noted);
-            bytes += noted.bytes();
-            bytesSinceCheck.addAndGet(noted.bytes());
-            open.incrementAndGet(bucket(noted.hash()));
+        private Noted note(Object key) {
+            var last = unmeasured == null ? null : byKey.get(unmeasured);
+            if (last != null && unmeasured != null && last.bytes == 0) {
+                last.bytes = BYTES_WITHOUT_KEY + (int) HeapSize.of(unmeasured, unmeasured, BYTES_MAX, type -> {});
+                bytes += last.bytes;
+                bytesSinceCheck.addAndGet(last.bytes);
+            }
+            unmeasured = key;
+            var noted = byKey.get(key);
+            if (noted == null) {
+                noted = new Noted(key.hashCode());
+                byKey.put(key, noted);
+                open.incrementAndGet(bucket(noted.hash));
+            }
+            return noted;
         }
 
         private void release(Noted noted) {
-            bytes -= noted.bytes();
-            open.decrementAndGet(bucket(noted.hash()));
+            open.decrementAndGet(bucket(noted.hash));
+            if (noted.bytes > 0) {
+                bytes -= noted.bytes;
+                // The table of a map never shrinks.
+                byKey = bytes == 0 ? new LinkedHashMap<>(byKey) : byKey;
+            }
         }
 
         synchronized void see(Object key, boolean isPresent) {
-            byKey.computeIfPresent(
-                    key,
-                    (same, noted) -> noted.miss() == null
-                            ? noted
-                            : noted.with(noted.miss().seen(isPresent)));
+            var noted = byKey.get(key);
+            if (noted != null && noted.miss != null) {
+                noted.miss = noted.miss.seen(isPresent);
+            }
             lastSeen = dropped.isEmpty() ? null : key;
         }
 
         synchronized @Nullable Miss find(Object key) {
-            var noted = byKey.get(key);
-            var miss = noted != null ? noted.miss() : dropped.find(key.hashCode(), clock.getAsLong());
+            return missOf(key, byKey.get(key));
+        }
+
+        private @Nullable Miss missOf(Object key, @Nullable Noted noted) {
+            var miss = noted != null ? noted.miss : dropped.find(key.hashCode(), clock.getAsLong());
             if (miss == null || !miss.isKeptAt(clock.getAsLong())) {
                 return null;
             }
@@ -103,52 +123,44 @@ public final class DirectMisses {
         }
 
         synchronized @Nullable Miss take(Object key) {
-            var miss = find(key);
             var noted = byKey.remove(key);
+            var miss = missOf(key, noted);
             if (noted == null) {
                 dropped.take(key.hashCode());
             } else {
                 release(noted);
-                // The table of a map never shrinks.
-                byKey = byKey.isEmpty() ? new LinkedHashMap<>() : byKey;
+            }
+            if (!dropped.isEmpty() && dropped.find(key.hashCode(), clock.getAsLong()) != null) {
+                // The dropped miss must not count for this key again.
+                note(key);
             }
             return miss;
         }
 
-        /** Keeps a dropped miss from counting for the key again. Returns whether that has taken room. */
-        synchronized boolean settle(Object key) {
-            boolean mayBeDropped = !dropped.isEmpty() && dropped.find(key.hashCode(), clock.getAsLong()) != null;
-            if (mayBeDropped) {
-                note(key, null);
-            }
-            return mayBeDropped;
-        }
-
-        synchronized long bytes() {
-            return bytes;
-        }
-
-        /** Keeps the newest miss in any case, because its load is probably running. */
-        synchronized void shrinkTo(long bytesMax) {
-            if (bytes <= bytesMax) {
-                return;
-            }
+        /** Drops the oldest misses, but none after this time. Keeps the newest miss in any case, because its load is probably running. */
+        synchronized void shrinkTo(long bytesMax, long newestNanos) {
+            long now = clock.getAsLong();
+            int before = byKey.size();
             var oldest = byKey.values().iterator();
-            while (bytes > bytesMax && byKey.size() > 1) {
+            while (bytes > bytesMax && byKey.size() > 1 && oldest.hasNext()) {
                 var noted = oldest.next();
-                oldest.remove();
-                if (noted.miss() != null && noted.miss().isKeptAt(clock.getAsLong())) {
-                    hasDropped = true;
-                    dropped.add(noted.hash(), noted.miss());
+                var miss = noted.miss;
+                if (noted.bytes > 0 && (miss == null || miss.nanos() - newestNanos <= 0)) {
+                    oldest.remove();
+                    release(noted);
+                    if (miss != null && miss.isKeptAt(now)) {
+                        hasDropped = true;
+                        dropped.add(noted.hash, miss);
+                    }
                 }
-                release(noted);
             }
-            byKey = new LinkedHashMap<>(byKey);
+            byKey = byKey.size() < before / 2 ? new LinkedHashMap<>(byKey) : byKey;
         }
 
         synchronized void clear() {
-            byKey.values().forEach(this::release);
+            var all = byKey.values();
             byKey = new LinkedHashMap<>();
+            all.forEach(this::release);
             dropped.clear();
         }
     }
@@ -158,16 +170,13 @@ public final class DirectMisses {
         withRoom().add(key, new Miss(stamp, stamp, clock.getAsLong(), false));
     }
 
+    /** Remembers each key of one read exactly, at least until the next miss or put of any thread. */
     public void missed(Collection<?> keys, long stamp) {
-        missedBeyondLimit(keys, stamp);
-        makeRoom();
-    }
-
-    /** Remembers each key of one read exactly, until the next miss of any thread. */
-    void missedBeyondLimit(Collection<?> keys, long stamp) {
         var misses = withRoom();
         var miss = new Miss(stamp, stamp, clock.getAsLong(), true);
-        keys.forEach(key -> misses.add(key, miss));
+        for (var key : keys) {
+            misses.add(key, miss);
+        }
     }
 
     /** Notes a read that begins no load. */
@@ -194,7 +203,8 @@ public final class DirectMisses {
             return null;
         }
         var miss = misses.take(key);
-        if (misses.settle(key)) {
+        if (miss == null || !miss.isLastRead()) {
+            // Only a stand-in for a dropped miss takes room.
             makeRoom();
         }
         return miss;
@@ -236,14 +246,21 @@ public final class DirectMisses {
 
     /** If the misses exceed their limit, gives each thread that has some an equal share. It also shrinks those of idle threads. */
     private void makeRoom() {
-        if (bytesSinceCheck.get() < BYTES_MAX / 2 || bytesSinceCheck.getAndSet(0) < BYTES_MAX / 2) {
+        if (bytesSinceCheck.get() < BYTES_PER_CHECK || bytesSinceCheck.getAndSet(0) < BYTES_PER_CHECK) {
             return;
         }
         var all = List.copyOf(owners.values()).stream()
-                .filter(misses -> misses.bytes() > 0)
+                .filter(misses -> misses.bytes > 0)
                 .toList();
-        if (all.stream().mapToLong(OfThread::bytes).sum() > BYTES_MAX) {
-            all.forEach(misses -> misses.shrinkTo(BYTES_MAX / all.size()));
+        long now = clock.getAsLong();
+        long share = BYTES_MAX / Math.max(1, all.size());
+        shrinkIfFull(all, share / 2, now - YOUNG_NANOS);
+        shrinkIfFull(all, share, now);
+    }
+
+    private static void shrinkIfFull(List<OfThread> all, long share, long newestNanos) {
+        if (all.stream().mapToLong(misses -> misses.bytes).sum() > BYTES_MAX) {
+            all.forEach(misses -> misses.shrinkTo(share, newestNanos));
         }
     }
 }

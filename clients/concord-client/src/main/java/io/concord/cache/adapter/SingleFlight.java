@@ -1,23 +1,25 @@
 package io.concord.cache.adapter;
 
-import static java.util.Objects.requireNonNull;
-
 import io.concord.jcache.api.CallContext;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ends the endless loads of a popular key that the application reads with {@code get} and {@code put}. Of two overlapping loads, either
- * can be a change, so the later put evicts the key. That eviction overtakes the next load, and so on. If this happens to a key, its further
- * misses wait, and take turns in loading. The second turn overlaps no other load, so its put stays.
+ * Lets threads take turns in loading a popular key with {@code get} and {@code put}, if their puts keep evicting each other. Each put can
+ * report a change that the running loads have not seen. So a value can only stay if no other put has come during its load, and under steady
+ * traffic that needs callers that wait.
  *
- * <p>This class only delays callers, so it cannot cause a stale value. All times are those of {@link System#nanoTime}. Thread-safe.
+ * <p>An event loop never waits. A thread in a transaction holds a connection, so it waits only for threads that have one, too. This class
+ * only delays callers, so it cannot cause a stale value. All times are those of {@link System#nanoTime}. Thread-safe.
  */
 final class SingleFlight {
     private static final int KEYS_MAX = 256;
@@ -29,7 +31,9 @@ final class SingleFlight {
 
     private static final int POLLS_PER_LOAD = 16;
     private static final long LOAD_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
-    private static final long IDLE_NANOS_MIN = TimeUnit.SECONDS.toNanos(1);
+
+    /** Loads that outlast their turns by this time cause a warning. */
+    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     /** Allows for a busy processor. */
     private static final long SLACK_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
@@ -38,31 +42,30 @@ final class SingleFlight {
     private static final long SETTLING_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
     private final Map<Object, Flight> byKey = new ConcurrentHashMap<>();
-    private final Runnable warnOfSlowLoads;
+    private final Runnable warnOfEndlessLoads;
 
-    /**
-     * A put after a miss.
-     *
-     * @param overlaps whether the key has changed since the miss
-     */
-    record Load(Thread thread, long missedNanos, boolean overlaps) {}
+    /** The hash codes of recent puts. A race only delays the turns. */
+    private final int[] recentPuts = new int[KEYS_MAX];
 
-    /** @param warnOfSlowLoads runs if the loads of a key overlap, and take too long to wait for them */
-    SingleFlight(Runnable warnOfSlowLoads) {
-        this.warnOfSlowLoads = warnOfSlowLoads;
+    SingleFlight(Runnable warnOfEndlessLoads) {
+        this.warnOfEndlessLoads = warnOfEndlessLoads;
     }
 
-    /** One key, from its first overlapping load until its puts have stopped. */
+    /** One key, from its first overlapping load until its misses and puts have stopped. */
     private static final class Flight {
         final long createdNanos = System.nanoTime();
+        private long lastUseNanos = createdNanos;
         private long lastPutNanos = createdNanos;
         private long pauseEndNanos = createdNanos;
 
+        /** Until then, a load outside of a transaction may still need a connection. */
+        private long connectionNeededNanos = createdNanos;
+
+        /** Until then, only threads in a transaction get a turn. */
+        private long connectionHeldNanos = createdNanos;
+
         /** The average time from a miss to the end of its put. */
         private long loadNanos;
-
-        private long misses;
-        private long puts;
 
         /** Counts only loads that began during this flight. A pooled thread's miss of an earlier request says nothing. */
         private long overlaps;
@@ -71,36 +74,26 @@ final class SingleFlight {
         private long turnBeganNanos;
         private int turns;
 
-        synchronized void missed() {
-            misses++;
+        Flight(long missedNanos) {
+            loadNanos = Math.min(createdNanos - missedNanos, LOAD_NANOS_MAX);
         }
 
-        /** Returns whether the loads keep overlapping, and are too slow for turns. */
-        synchronized boolean putEnded(Load load) {
-            lastPutNanos = System.nanoTime();
-            long nanos = lastPutNanos - load.missedNanos();
-            if (load.overlaps() && load.missedNanos() - createdNanos > 0) {
+        /** Returns whether the loads do not stop. */
+        synchronized boolean putEnded(Thread thread, long missedNanos, boolean isOverlapping) {
+            long now = System.nanoTime();
+            lastPutNanos = now;
+            lastUseNanos = now;
+            if (isOverlapping && missedNanos - createdNanos > 0) {
                 overlaps++;
-                loadNanos += (nanos - loadNanos) / Math.min(overlaps, OVERLAPS_MIN);
-            } else if (puts == 0) {
-                loadNanos = Math.min(nanos, LOAD_NANOS_MAX);
+                loadNanos += (now - missedNanos - loadNanos) / Math.min(overlaps, OVERLAPS_MIN);
             }
-            puts++;
-            endTurnOf(load.thread());
-            return keepsOverlapping() && loadNanos > LOAD_NANOS_MAX;
+            endTurnOf(thread);
+            return overlaps >= OVERLAPS_MIN
+                    && (loadNanos > LOAD_NANOS_MAX || now - createdNanos > PATIENCE_NANOS + TURNS_MAX * turnNanosMax());
         }
 
         synchronized void endTurnOf(Thread thread) {
             loader = thread.equals(loader) ? null : loader;
-        }
-
-        synchronized void foundValue() {
-            turns = 0;
-        }
-
-        /** If most misses load nothing, a caller would probably wait in vain. */
-        private boolean keepsOverlapping() {
-            return overlaps >= OVERLAPS_MIN && 2 * puts >= misses;
         }
 
         private long turnNanosMax() {
@@ -108,27 +101,41 @@ final class SingleFlight {
         }
 
         synchronized boolean isIdle() {
-            long lastNanos = loader == null ? lastPutNanos : turnBeganNanos;
-            return System.nanoTime() - lastNanos > Math.max(IDLE_NANOS_MIN, turnNanosMax());
-        }
-
-        synchronized boolean hasTurns() {
-            return keepsOverlapping() && loadNanos <= LOAD_NANOS_MAX && System.nanoTime() - pauseEndNanos >= 0;
+            return System.nanoTime() - lastUseNanos > turnNanosMax();
         }
 
         /** Returns the time until this thread should ask again, or 0 if it may load now. */
-        synchronized long ask(OptionalLong oldestData, long firstAskedNanos) {
+        synchronized long ask(Reader reader) {
             long now = System.nanoTime();
-            if (!hasTurns()
-                    || Thread.currentThread().equals(loader)
-                    || now - firstAskedNanos > TURNS_MAX * turnNanosMax()) {
-                return 0;
+            lastUseNanos = now;
+            if (reader.holdsConnection()) {
+                connectionHeldNanos = now + turnNanosMax();
             }
-            if (loader == null ? isQuiet(oldestData, now) : now - turnBeganNanos > turnNanosMax()) {
-                beginTurnOrPause(now);
-                return 0;
+            if (mustWait(reader, now)) {
+                return Math.max(SETTLING_NANOS, loadNanos / POLLS_PER_LOAD);
             }
-            return Math.max(SETTLING_NANOS, loadNanos / POLLS_PER_LOAD);
+            if (!reader.holdsConnection()) {
+                connectionNeededNanos = now + turnNanosMax();
+            }
+            return 0;
+        }
+
+        private boolean mustWait(Reader reader, long now) {
+            if (overlaps < OVERLAPS_MIN
+                    || loadNanos > LOAD_NANOS_MAX
+                    || now - pauseEndNanos < 0
+                    || !reader.mayWait()
+                    || now - reader.sinceNanos() > TURNS_MAX * turnNanosMax()) {
+                return false;
+            }
+            if (now - (reader.holdsConnection() ? connectionNeededNanos : connectionHeldNanos) < 0) {
+                return !reader.holdsConnection();
+            }
+            if (loader == null ? !isQuiet(reader.oldestData(), now) : now - turnBeganNanos <= turnNanosMax()) {
+                return true;
+            }
+            beginTurnOrPause(now);
+            return false;
         }
 
         /** A transaction that began before the last put cannot store its load, so it first leaves the turn to newer callers. */
@@ -148,7 +155,14 @@ final class SingleFlight {
                 pauseEndNanos = now + LOADS_PER_PAUSE * loadNanos;
             }
         }
+
+        synchronized void foundValue() {
+            turns = 0;
+        }
     }
+
+    /** A thread that is about to miss a key. */
+    private record Reader(boolean mayWait, boolean holdsConnection, OptionalLong oldestData, long sinceNanos) {}
 
     boolean isEmpty() {
         return byKey.isEmpty();
@@ -167,53 +181,63 @@ final class SingleFlight {
      * Call it before a read. Returns when the key has a value, or this thread may load it. Of several keys it waits for one, which is the same
      * for all callers.
      *
-     * @param mustWait tests whether a key has no value, and this thread is not loading it already
+     * @param isMissing tests whether a key has no value, and this thread is not loading it already
      */
-    void await(Collection<?> keys, CallContext call, Predicate<Object> mustWait) {
-        Flight first = null;
-        Object firstKey = null;
-        for (var key : keys) {
-            var flight = flightOf(key);
-            boolean isEarlier = flight != null && (first == null || flight.createdNanos - first.createdNanos < 0);
-            if (flight != null && isEarlier && flight.hasTurns() && mustWait.test(key)) {
-                first = flight;
-                firstKey = key;
-            }
-        }
-        if (first != null) {
-            await(first, requireNonNull(firstKey), call.oldestData(), mustWait);
-        }
+    void await(Collection<?> keys, CallContext call, boolean mayWait, Predicate<Object> isMissing) {
+        keys.stream()
+                .flatMap(key -> Stream.ofNullable(flightOf(key)).map(flight -> Map.<Object, Flight>entry(key, flight)))
+                .filter(entry -> isMissing.test(entry.getKey()))
+                .min(Comparator.comparingLong(entry -> entry.getValue().createdNanos))
+                .ifPresent(first -> await(first.getValue(), call, mayWait, () -> isMissing.test(first.getKey())));
     }
 
     /** Polls, because the value can arrive in many ways, and only this rare case needs to know. */
-    private static void await(Flight flight, Object key, OptionalLong oldestData, Predicate<Object> mustWait) {
-        long since = System.nanoTime();
-        for (long nanos = flight.ask(oldestData, since);
-                nanos > 0 && !Thread.currentThread().isInterrupted();
-                nanos = flight.ask(oldestData, since)) {
+    private static void await(Flight flight, CallContext call, boolean mayWait, BooleanSupplier isMissing) {
+        var thread = Thread.currentThread();
+        var oldestData = call.oldestData();
+        var reader = new Reader(
+                mayWait && !isEventLoop(thread.getClass()),
+                call.transaction() != null || oldestData.isPresent(),
+                oldestData,
+                System.nanoTime());
+        for (long nanos = flight.ask(reader); nanos > 0 && !thread.isInterrupted(); nanos = flight.ask(reader)) {
             LockSupport.parkNanos(nanos);
-            if (!mustWait.test(key)) {
+            if (!isMissing.getAsBoolean()) {
                 flight.foundValue();
                 return;
             }
         }
     }
 
-    void missed(Object key) {
-        var flight = flightOf(key);
-        if (flight != null) {
-            flight.missed();
-        }
+    /** Knows the threads of Reactor, of Undertow, and of Netty, which Vert.x extends. Libraries often move Netty to another package. */
+    private static boolean isEventLoop(@Nullable Class<?> type) {
+        return type != null
+                && (Stream.of(".NonBlocking", ".XnioIoThread", ".FastThreadLocalThread")
+                                .anyMatch(type.getName()::endsWith)
+                        || isEventLoop(type.getSuperclass())
+                        || Stream.of(type.getInterfaces()).anyMatch(SingleFlight::isEventLoop));
     }
 
-    /** Call it when a put after a miss has taken effect or has failed. */
-    void putEnded(Object key, Load load) {
+    /** Notes a put after a miss. Returns false if its key has had no other put lately, so that its end needs no report. */
+    boolean isRepeated(Object key) {
+        int hash = key.hashCode();
+        boolean isRepeated = recentPuts[hash & (KEYS_MAX - 1)] == hash;
+        recentPuts[hash & (KEYS_MAX - 1)] = hash;
+        return isRepeated || flightOf(key) != null;
+    }
+
+    /**
+     * Call it when a put after a miss has taken effect or has failed.
+     *
+     * @param isOverlapping whether the key has changed since the miss
+     */
+    void putEnded(Object key, Thread thread, long missedNanos, boolean isOverlapping) {
         var flight = flightOf(key);
-        if (flight == null && load.overlaps() && hasRoom()) {
-            flight = byKey.computeIfAbsent(key, first -> new Flight());
+        if (flight == null && isOverlapping && hasRoom()) {
+            flight = byKey.computeIfAbsent(key, first -> new Flight(missedNanos));
         }
-        if (flight != null && flight.putEnded(load)) {
-            warnOfSlowLoads.run();
+        if (flight != null && flight.putEnded(thread, missedNanos, isOverlapping)) {
+            warnOfEndlessLoads.run();
         }
     }
 

@@ -29,6 +29,9 @@ final class MutualEvictions {
 
     private final Map<Integer, Watched> byName = new HashMap<>();
 
+    /** Only some of these puts search for outdated keys, because a search takes longer than a put. */
+    private int putsWhileFull;
+
     /** Logs the warning. */
     interface Warning {
         /** Receives true if refreshes have made the puts, and false if the puts have followed misses. */
@@ -132,7 +135,7 @@ final class MutualEvictions {
 
     private synchronized void ended(LocalKeys.Named key, long digest, long overtakenStamp, long nowNanos) {
         int name = key.name().fingerprint();
-        if (byName.size() >= KEYS_MAX && !byName.containsKey(name)) {
+        if (byName.size() >= KEYS_MAX && ++putsWhileFull % KEYS_MAX == 0) {
             byName.values().removeIf(watched -> nowNanos - watched.storedNanos > WATCHED_NANOS);
         }
         var watched =
