@@ -140,7 +140,12 @@ public final class DirectCalls implements LocalHits {
         if (local == null || !cache.isLocal()) {
             misses.forget();
         }
-        misses.missed(keys, stamp);
+        if (putAfterMissIsLoad) {
+            // The put after a dropped miss would send a message.
+            misses.missedBeyondLimit(keys, stamp);
+        } else {
+            misses.missed(keys, stamp);
+        }
     }
 
     /** Notes a miss after which a put can also be a change, even with {@code put-after-miss=load}. */

@@ -62,7 +62,7 @@ public final class DirectMisses {
     private final class OfThread {
         private final DroppedMisses dropped = new DroppedMisses();
         private Map<Object, Noted> byKey = new LinkedHashMap<>();
-        private volatile long bytes;
+        private long bytes;
 
         /** The key of the newest miss. A put usually follows at once, so only the next miss measures its size. */
         private @Nullable Object unmeasured;
@@ -124,6 +124,7 @@ public final class DirectMisses {
 
         synchronized @Nullable Miss take(Object key) {
             var noted = byKey.remove(key);
+            unmeasured = byKey.isEmpty() ? null : unmeasured;
             var miss = missOf(key, noted);
             if (noted == null) {
                 dropped.take(key.hashCode());
@@ -135,6 +136,10 @@ public final class DirectMisses {
                 note(key);
             }
             return miss;
+        }
+
+        synchronized long bytes() {
+            return bytes;
         }
 
         /** Drops the oldest misses, but none after this time. Keeps the newest miss in any case, because its load is probably running. */
@@ -170,8 +175,13 @@ public final class DirectMisses {
         withRoom().add(key, new Miss(stamp, stamp, clock.getAsLong(), false));
     }
 
-    /** Remembers each key of one read exactly, at least until the next miss or put of any thread. */
     public void missed(Collection<?> keys, long stamp) {
+        missedBeyondLimit(keys, stamp);
+        makeRoom();
+    }
+
+    /** Remembers each key of one read exactly, until the next miss of any thread. */
+    void missedBeyondLimit(Collection<?> keys, long stamp) {
         var misses = withRoom();
         var miss = new Miss(stamp, stamp, clock.getAsLong(), true);
         for (var key : keys) {
@@ -203,8 +213,8 @@ public final class DirectMisses {
             return null;
         }
         var miss = misses.take(key);
-        if (miss == null || !miss.isLastRead()) {
-            // Only a stand-in for a dropped miss takes room.
+        if (hasDropped && (miss == null || !miss.isLastRead())) {
+            // The put of a dropped miss takes room.
             makeRoom();
         }
         return miss;
@@ -250,7 +260,7 @@ public final class DirectMisses {
             return;
         }
         var all = List.copyOf(owners.values()).stream()
-                .filter(misses -> misses.bytes > 0)
+                .filter(misses -> misses.bytes() > 0)
                 .toList();
         long now = clock.getAsLong();
         long share = BYTES_MAX / Math.max(1, all.size());
@@ -259,7 +269,7 @@ public final class DirectMisses {
     }
 
     private static void shrinkIfFull(List<OfThread> all, long share, long newestNanos) {
-        if (all.stream().mapToLong(misses -> misses.bytes).sum() > BYTES_MAX) {
+        if (all.stream().mapToLong(OfThread::bytes).sum() > BYTES_MAX) {
             all.forEach(misses -> misses.shrinkTo(share, newestNanos));
         }
     }
