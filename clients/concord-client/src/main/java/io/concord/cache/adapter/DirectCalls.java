@@ -74,7 +74,9 @@ public final class DirectCalls implements LocalHits {
 
     /** Like {@link #get(Object, Supplier)}, for an adapter that knows more threads that must not block than {@link SingleFlight} does. */
     public @Nullable Object get(Object key, boolean mayWait, Supplier<@Nullable Object> read) {
-        awaitTurn(List.of(key), mayWait);
+        if (local != null && !local.loads().isEmpty()) {
+            awaitTurn(List.of(key), mayWait);
+        }
         Object value = null;
         try {
             value = read.get();
@@ -169,7 +171,7 @@ public final class DirectCalls implements LocalHits {
 
     /** Call it when the thread loads or changes a key in another way than by a direct put. */
     public void forget(Object key) {
-        take(key);
+        take(key, clock());
         endTurn(key);
     }
 
@@ -185,17 +187,18 @@ public final class DirectCalls implements LocalHits {
     }
 
     /** Removes this thread's miss. If another thread has missed the key too, its next put depends on its hits, so they are noted from now on. */
-    private @Nullable Miss take(Object key) {
-        var miss = misses.take(key);
+    private @Nullable Miss take(Object key, long now) {
+        var miss = misses.take(key, now);
         if (!notesHits && misses.mayBeOpen(key)) {
             notesHits = true;
         }
-        return miss == null || cache.isLocal() || miss.isRecentAt(clock()) ? miss : null;
+        return miss == null || cache.isLocal() || miss.isRecentAt(now) ? miss : null;
     }
 
     /** Decides whether a put of the application may be a load. The caller can start the put later, on any thread. */
     public PendingPut beginPut(Object key) {
-        var miss = take(key);
+        long now = clock();
+        var miss = take(key, now);
         var put = newPut();
         if (local != null) {
             local.warnings().forgetQuestion();
@@ -208,7 +211,7 @@ public final class DirectCalls implements LocalHits {
             return put;
         }
         put = put.afterMiss(stampOfPut(key, miss));
-        if (putAfterMissIsLoad && miss.isLastRead() && miss.isRecentAt(clock())) {
+        if (putAfterMissIsLoad && miss.isLastRead() && miss.isRecentAt(now)) {
             return put.asLoad();
         }
         if (policy.availability().rollsBack() && !cache.keepsEntries() && cannotWrite(policy.transaction())) {
@@ -225,7 +228,7 @@ public final class DirectCalls implements LocalHits {
 
     /** Like {@link #beginPut}, for a value that the adapter has loaded itself after this stamp, and that may be a change. */
     public PendingPut beginPut(Object key, long stamp) {
-        take(key);
+        take(key, clock());
         return newPut().afterMiss(stamp);
     }
 
@@ -243,7 +246,7 @@ public final class DirectCalls implements LocalHits {
 
     /** Like {@link EngineCache#putIfAbsent}, whose value may be a slow load, too. */
     public CompletionStage<@Nullable Object> putIfAbsent(EngineCache view, Object key, Object value) {
-        var miss = take(key);
+        var miss = take(key, clock());
         var created = miss == null ? view.putIfAbsent(key, value) : view.putIfAbsent(key, value, stampOfPut(key, miss));
         endTurn(key);
         return created;

@@ -111,27 +111,27 @@ public final class DirectMisses {
         }
 
         synchronized @Nullable Miss find(Object key) {
-            return missOf(key, byKey.get(key));
+            return missOf(key, byKey.get(key), clock.getAsLong());
         }
 
-        private @Nullable Miss missOf(Object key, @Nullable Noted noted) {
-            var miss = noted != null ? noted.miss : dropped.find(key.hashCode(), clock.getAsLong());
-            if (miss == null || !miss.isKeptAt(clock.getAsLong())) {
+        private @Nullable Miss missOf(Object key, @Nullable Noted noted, long now) {
+            var miss = noted != null ? noted.miss : dropped.find(key.hashCode(), now);
+            if (miss == null || !miss.isKeptAt(now)) {
                 return null;
             }
             return noted == null && key.equals(lastSeen) ? miss.seen(true) : miss;
         }
 
-        synchronized @Nullable Miss take(Object key) {
+        synchronized @Nullable Miss take(Object key, long now) {
             var noted = byKey.remove(key);
             unmeasured = byKey.isEmpty() ? null : unmeasured;
-            var miss = missOf(key, noted);
+            var miss = missOf(key, noted, now);
             if (noted == null) {
                 dropped.take(key.hashCode());
             } else {
                 release(noted);
             }
-            if (!dropped.isEmpty() && dropped.find(key.hashCode(), clock.getAsLong()) != null) {
+            if (!dropped.isEmpty() && dropped.find(key.hashCode(), now) != null) {
                 // The dropped miss must not count for this key again.
                 note(key);
             }
@@ -208,11 +208,15 @@ public final class DirectMisses {
 
     /** Returns the miss that this thread's put follows, and forgets it. */
     public @Nullable Miss take(Object key) {
+        return current() == null ? null : take(key, clock.getAsLong());
+    }
+
+    @Nullable Miss take(Object key, long nowNanos) {
         var misses = current();
         if (misses == null) {
             return null;
         }
-        var miss = misses.take(key);
+        var miss = misses.take(key, nowNanos);
         if (hasDropped && (miss == null || !miss.isLastRead())) {
             // The put of a dropped miss takes room.
             makeRoom();
