@@ -33,7 +33,7 @@ public final class DirectCalls implements LocalHits {
     private record Local(LocalEntries entries, SingleFlight loads, DirectCallWarnings warnings) {
         static Local of(LocalEntries entries) {
             var warnings = new DirectCallWarnings(entries);
-            return new Local(entries, new SingleFlight(warnings::slowLoadsOverlap), warnings);
+            return new Local(entries, new SingleFlight(warnings::loadsDoNotStop), warnings);
         }
     }
 
@@ -72,10 +72,10 @@ public final class DirectCalls implements LocalHits {
         return get(key, true, read);
     }
 
-    /** Like {@link #get(Object, Supplier)}, with a choice for threads that must not block. */
+    /** Like {@link #get(Object, Supplier)}, for an adapter that knows more threads that must not block than {@link SingleFlight} does. */
     public @Nullable Object get(Object key, boolean mayWait, Supplier<@Nullable Object> read) {
-        if (mayWait) {
-            awaitTurn(List.of(key));
+        if (local != null && !local.loads().isEmpty()) {
+            awaitTurn(List.of(key), mayWait);
         }
         Object value = null;
         try {
@@ -98,7 +98,7 @@ public final class DirectCalls implements LocalHits {
 
     /** Like {@link #get}, for several keys. The read returns only the keys that have a value. */
     public <K, V> Map<K, V> getAll(Set<? extends K> keys, Supplier<Map<K, V>> read) {
-        awaitTurn(keys);
+        awaitTurn(keys, true);
         var found = read.get();
         found.keySet().forEach(this::hit);
         if (found.size() < keys.size()) {
@@ -107,10 +107,10 @@ public final class DirectCalls implements LocalHits {
         return found;
     }
 
-    private void awaitTurn(Collection<?> keys) {
+    private void awaitTurn(Collection<?> keys, boolean mayWait) {
         if (local != null && !local.loads().isEmpty()) {
             var entries = local.entries();
-            local.loads().await(keys, policy, key -> entries.peek(key) == null && misses.find(key) == null);
+            local.loads().await(keys, policy, mayWait, key -> entries.peek(key) == null && misses.find(key) == null);
         }
     }
 
@@ -141,8 +141,6 @@ public final class DirectCalls implements LocalHits {
     public void missed(Collection<?> keys, long stamp) {
         if (local == null || !cache.isLocal()) {
             misses.forget();
-        } else {
-            keys.forEach(local.loads()::missed);
         }
         if (putAfterMissIsLoad) {
             // The put after a dropped miss would send a message.
@@ -173,7 +171,7 @@ public final class DirectCalls implements LocalHits {
 
     /** Call it when the thread loads or changes a key in another way than by a direct put. */
     public void forget(Object key) {
-        take(key);
+        take(key, clock());
         endTurn(key);
     }
 
@@ -189,17 +187,18 @@ public final class DirectCalls implements LocalHits {
     }
 
     /** Removes this thread's miss. If another thread has missed the key too, its next put depends on its hits, so they are noted from now on. */
-    private @Nullable Miss take(Object key) {
-        var miss = misses.take(key);
+    private @Nullable Miss take(Object key, long now) {
+        var miss = misses.take(key, now);
         if (!notesHits && misses.mayBeOpen(key)) {
             notesHits = true;
         }
-        return miss == null || cache.isLocal() || miss.isRecentAt(clock()) ? miss : null;
+        return miss == null || cache.isLocal() || miss.isRecentAt(now) ? miss : null;
     }
 
     /** Decides whether a put of the application may be a load. The caller can start the put later, on any thread. */
     public PendingPut beginPut(Object key) {
-        var miss = take(key);
+        long now = clock();
+        var miss = take(key, now);
         var put = newPut();
         if (local != null) {
             local.warnings().forgetQuestion();
@@ -212,13 +211,15 @@ public final class DirectCalls implements LocalHits {
             return put;
         }
         put = put.afterMiss(stampOfPut(key, miss));
-        if (putAfterMissIsLoad && miss.isLastRead() && miss.isRecentAt(clock())) {
+        if (putAfterMissIsLoad && miss.isLastRead() && miss.isRecentAt(now)) {
             return put.asLoad();
         }
         if (policy.availability().rollsBack() && !cache.keepsEntries() && cannotWrite(policy.transaction())) {
             put = put.ofReader();
         }
-        return local == null || !cache.isLocal() ? put : put.thenRun(reportOfLoad(local, key, miss));
+        return local != null && cache.isLocal() && local.loads().isRepeated(key)
+                ? put.thenRun(reportOfLoad(local, key, miss))
+                : put;
     }
 
     private static boolean cannotWrite(@Nullable CacheTransaction transaction) {
@@ -227,7 +228,7 @@ public final class DirectCalls implements LocalHits {
 
     /** Like {@link #beginPut}, for a value that the adapter has loaded itself after this stamp, and that may be a change. */
     public PendingPut beginPut(Object key, long stamp) {
-        take(key);
+        take(key, clock());
         return newPut().afterMiss(stamp);
     }
 
@@ -245,7 +246,7 @@ public final class DirectCalls implements LocalHits {
 
     /** Like {@link EngineCache#putIfAbsent}, whose value may be a slow load, too. */
     public CompletionStage<@Nullable Object> putIfAbsent(EngineCache view, Object key, Object value) {
-        var miss = take(key);
+        var miss = take(key, clock());
         var created = miss == null ? view.putIfAbsent(key, value) : view.putIfAbsent(key, value, stampOfPut(key, miss));
         endTurn(key);
         return created;
@@ -256,6 +257,9 @@ public final class DirectCalls implements LocalHits {
      * After a removal the first miss still counts, because Shiro reads the key again between its load and its put.
      */
     private long stampOfPut(Object key, Miss miss) {
+        if (miss.lastStamp() == miss.stamp()) {
+            return miss.stamp();
+        }
         // The stamp comes first, so that the engine sees each removal that the test does not.
         long renewed = Math.min(miss.lastStamp(), cache.stamp());
         return renewed <= miss.stamp()
@@ -270,10 +274,9 @@ public final class DirectCalls implements LocalHits {
         var oldestData = policy.oldestData();
         long stamp =
                 oldestData.isEmpty() ? miss.stamp() : Math.min(miss.stamp(), cache.stampAt(oldestData.getAsLong()));
-        var load = new SingleFlight.Load(
-                Thread.currentThread(),
-                System.nanoTime() - (clock() - miss.nanos()),
-                miss.isLastRead() && parts.entries().isChangedSince(key, stamp));
-        return () -> parts.loads().putEnded(key, load);
+        var thread = Thread.currentThread();
+        long missedNanos = System.nanoTime() - (clock() - miss.nanos());
+        boolean isOverlapping = miss.isLastRead() && parts.entries().isChangedSince(key, stamp);
+        return () -> parts.loads().putEnded(key, thread, missedNanos, isOverlapping);
     }
 }
