@@ -1,9 +1,8 @@
 package io.concord.spring;
 
 import io.concord.cache.adapter.LoadingThreads;
-import io.concord.jcache.api.DataAge;
+import io.concord.cache.adapter.PendingPut;
 import io.concord.jcache.api.Outage;
-import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +23,9 @@ final class CallBody {
 
     boolean hasBegun;
 
-    private OptionalLong beganNanos = OptionalLong.empty();
+    /** Begins with the body, unless the call has missed. */
+    PendingPut put = PendingPut.UNDATED;
+
     private boolean hasReturned;
     private @Nullable Object returned;
     private boolean isReplaying;
@@ -32,16 +33,6 @@ final class CallBody {
 
     CallBody(@Nullable Object[] arguments) {
         this.snapshots = new CallSnapshots(arguments);
-    }
-
-    /** Notes the time from which a change of the key by others keeps this call's put from being stored. */
-    void beginChange() {
-        beganNanos = OptionalLong.of(System.nanoTime());
-    }
-
-    /** Returns the {@link System#nanoTime} from which the value of a put dates; empty before the body. */
-    OptionalLong ageOfPut(OptionalLong oldestData) {
-        return beganNanos.isEmpty() ? beganNanos : DataAge.older(beganNanos.getAsLong(), oldestData);
     }
 
     void returned(@Nullable Object result) {

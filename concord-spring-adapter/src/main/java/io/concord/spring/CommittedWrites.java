@@ -47,8 +47,7 @@ final class CommittedWrites extends TransactionAwareCacheDecorator {
             if (!put.isLoad()) {
                 expect(key, false);
             }
-            boolean mustStay = writes.cache().hasSharedPreset
-                    || (put.call() == null && writes.cache().results.keepsEntries());
+            boolean mustStay = writes.cache().results.putsActAtOnce(put.call() == null);
             afterCommit("a put", () -> put, mustStay ? () -> put : eviction(key));
         } else {
             direct.put(key, value);

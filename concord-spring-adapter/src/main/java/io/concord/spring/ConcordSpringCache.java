@@ -149,9 +149,7 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
 
     private @Nullable Object readDirectly(Object key) {
         var results = methods.in(null);
-        // With evictable=false, no put is a load.
-        boolean notesMiss = !results.keepsEntries() || methods.hasSharedPreset;
-        var found = notesMiss
+        var found = results.putsMayBeLoads()
                 ? calls.get(key, !Retrievals.isOnNonBlockingThread(), () -> results.get(key))
                 : results.get(key);
         if (found == null) {
@@ -306,11 +304,7 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
 
     private Object storable(Object key, @Nullable Object value) {
         if (value == null && !isAllowNullValues()) {
-            if (methods.hasSharedPreset) {
-                methods.await(methods.results.evictLoad(key));
-            } else {
-                evict(key);
-            }
+            remove(key, writes.eviction(key, EngineCache::evictRefused), false);
         }
         return toStoreValue(value);
     }
@@ -329,7 +323,7 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
     }
 
     private EngineCache forDirectPut() {
-        methods.watchDirectPut(false);
+        methods.watchDirectPut(methods.results, false);
         return methods.in(MethodCall.current()).forDirectPuts();
     }
 
@@ -345,12 +339,12 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
 
     @Override
     public void evict(Object key) {
-        remove(key, false);
+        remove(key, writes.eviction(key), false);
     }
 
     @Override
     public boolean evictIfPresent(Object key) {
-        return remove(key, true);
+        return remove(key, writes.eviction(key), true);
     }
 
     /** Removes the entries with this cache's key prefix, or all entries if it has none. */
@@ -364,9 +358,8 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
         return removeAll(true);
     }
 
-    private boolean remove(Object key, boolean atOnce) {
-        return writes.send(
-                writes.eviction(key), atOnce, (handler, failure) -> handler.handleCacheEvictError(failure, this, key));
+    private boolean remove(Object key, Writes.Write eviction, boolean atOnce) {
+        return writes.send(eviction, atOnce, (handler, failure) -> handler.handleCacheEvictError(failure, this, key));
     }
 
     private boolean removeAll(boolean atOnce) {

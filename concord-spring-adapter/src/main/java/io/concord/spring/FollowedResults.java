@@ -169,14 +169,9 @@ final class FollowedResults extends ForwardingCache {
     }
 
     @Override
-    public CompletionStage<@Nullable Object> putIfAbsent(Object key, Object value) {
+    public CompletionStage<@Nullable Object> putIfAbsent(Object key, Object value, long stamp) {
         refusePut();
         return completedFuture(get(key));
-    }
-
-    @Override
-    public CompletionStage<@Nullable Object> putIfAbsent(Object key, Object value, long stamp) {
-        return putIfAbsent(key, value);
     }
 
     private void refusePut() {

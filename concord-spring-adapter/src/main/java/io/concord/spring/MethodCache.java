@@ -4,8 +4,8 @@ import io.concord.cache.adapter.DatabaseSession;
 import io.concord.cache.adapter.EngineCache;
 import io.concord.cache.adapter.EngineManager;
 import io.concord.cache.adapter.FailurePolicy;
+import io.concord.cache.adapter.ReportedStart;
 import io.concord.jcache.api.CacheTransaction;
-import io.concord.jcache.api.CacheTransaction.Outcome;
 import io.concord.jcache.api.CachedResults;
 import io.concord.jcache.api.CallContext;
 import io.concord.jcache.api.ConcordCache;
@@ -13,6 +13,7 @@ import io.concord.jcache.api.DerivedValue;
 import io.concord.jcache.api.HitVerifier;
 import io.concord.jcache.api.Outage;
 import io.concord.spring.internal.transaction.AfterEnd;
+import io.concord.spring.internal.transaction.CallTransaction;
 import io.concord.spring.internal.transaction.DatabaseWork;
 import io.concord.spring.internal.transaction.ObservedWait;
 import java.lang.System.Logger.Level;
@@ -22,15 +23,13 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.ToLongBiFunction;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cache.support.NullValue;
 
-/** One cache of the client with Spring's settings. It is the context of direct calls, which use the transaction of their thread. */
-final class MethodCache extends FailurePolicy implements ObservedWait.Source, DatabaseSession.Source {
+/** One cache of Concord with the settings that Spring gives it. It is the context of direct calls, which use the transaction of their thread. */
+final class MethodCache extends FailurePolicy implements ObservedWait.Source, DatabaseSession.Source, ReportedStart {
     private static final System.Logger LOG = System.getLogger(MethodCache.class.getName());
     final ConcordCache<Object, Object> entries;
     final CacheSettings settings;
@@ -51,7 +50,6 @@ final class MethodCache extends FailurePolicy implements ObservedWait.Source, Da
     final Set<String> warnedMethods = ConcurrentHashMap.newKeySet();
 
     private final String name;
-    private final AtomicBoolean hasWarnedOfRollback = new AtomicBoolean();
 
     private final List<MethodCache> alone = List.of(this);
 
@@ -95,6 +93,7 @@ final class MethodCache extends FailurePolicy implements ObservedWait.Source, Da
 
     private static Options optionsOf(CacheSettings settings, @Nullable ToLongBiFunction<Object, Object> weigher) {
         return new Options(
+                MethodCache.class.getName(),
                 "cache",
                 settings.onIncompatibleValue() == Fallback.MISS
                         ? Tolerance.UNSUPPORTED_KEYS_AND_UNDECODABLE_VALUES
@@ -137,27 +136,6 @@ final class MethodCache extends FailurePolicy implements ObservedWait.Source, Da
         return results;
     }
 
-    /** Call it for a direct put. The log tells once that a rollback has discarded one. */
-    void watchDirectPut(boolean isDelayed) {
-        var transaction = hasWarnedOfRollback.get() ? null : DatabaseWork.transaction();
-        if (transaction == null
-                || hasSharedPreset
-                || (!isDelayed && (transaction.isReadOnly() || results.keepsEntries()))) {
-            return;
-        }
-        transaction.atEnd(hasWarnedOfRollback, outcome -> {
-            if (outcome != Outcome.COMMITTED && !hasWarnedOfRollback.getAndSet(true)) {
-                LOG.log(
-                        Level.WARNING,
-                        "cache '" + name + "': a rollback has discarded a direct put."
-                                + " If the value must stay, like a count of failed logins,"
-                                + " set preset=shared for this cache"
-                                + (isDelayed ? ", and do not make its cache manager transaction-aware" : ""));
-            }
-            return CompletableFuture.completedFuture(outcome);
-        });
-    }
-
     /** See {@link CachedResults#expectChange}. */
     void expectChange(CacheTransaction transaction, @Nullable Object key, boolean isCertain) {
         try {
@@ -169,13 +147,8 @@ final class MethodCache extends FailurePolicy implements ObservedWait.Source, Da
         }
     }
 
-    private EngineCache within(CacheTransaction transaction) {
+    EngineCache within(CacheTransaction transaction) {
         return results.in(new CallContext.Fixed(transaction, OptionalLong.empty(), null, false, false));
-    }
-
-    /** See {@link EngineCache#evictAtEnd}. */
-    void evictAtEnd(CacheTransaction transaction, @Nullable Object key) {
-        within(transaction).evictAtEnd(key);
     }
 
     boolean failsChangesInOutage() {
@@ -187,11 +160,9 @@ final class MethodCache extends FailurePolicy implements ObservedWait.Source, Da
         return DatabaseWork.session();
     }
 
-    /** Waits for a recent stamp, so that a put does not take an old change for a race. */
-    void refreshStamp() {
-        if (settings.awaitWrites() && !hasSharedPreset) {
-            results.refreshStamp().toCompletableFuture().join();
-        }
+    @Override
+    public boolean hasReportedStart() {
+        return CallTransaction.hasReportedStart();
     }
 
     @Override

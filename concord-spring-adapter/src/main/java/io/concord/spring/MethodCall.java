@@ -2,6 +2,7 @@ package io.concord.spring;
 
 import io.concord.cache.adapter.DatabaseSession;
 import io.concord.cache.adapter.LoadingThreads;
+import io.concord.cache.adapter.PendingPut;
 import io.concord.cache.adapter.Refresh;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CallContext;
@@ -216,10 +217,7 @@ class MethodCall implements MethodChanges.Call, CallContext, DatabaseSession.Sou
         var missed = misses;
         if (missed == null) {
             var cache = oldestData().isEmpty() && mayBlock() ? storingCache() : null;
-            if (cache != null) {
-                cache.refreshStamp();
-            }
-            run().beginChange();
+            run().put = cache == null ? PendingPut.ofMethod(this) : PendingPut.ofMethod(this, cache.results, cache);
         }
         hasKnownSource = true;
         run().hasBegun = true;

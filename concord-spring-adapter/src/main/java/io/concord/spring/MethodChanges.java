@@ -231,21 +231,21 @@ final class MethodChanges {
         for (var change : hasUnknownKeys() ? List.<LateChange>of() : late()) {
             var key = change.isCertain() ? change.keyWithoutResult() : null;
             if (change.isCertain() && (key != null || change.isClear())) {
-                cachesOf(change).forEach(cache -> evictCopies(transaction, cache, key));
+                cachesOf(change).forEach(cache -> evictIfLocal(transaction, cache, key));
             }
         }
     }
 
     /** Evicts the local values that Spring may change after the transaction. An unknown key costs all local values of its cache. */
     void evictAhead(CacheTransaction transaction) {
-        forEachExpected((cache, key) -> evictCopies(transaction, cache, key));
+        forEachExpected((cache, key) -> evictIfLocal(transaction, cache, key));
     }
 
     /** Like {@link #evictAhead}, after a commit that may have happened. It also evicts the known keys of shared values. */
     void evictInDoubt(CacheTransaction transaction) {
         forEachExpected((cache, key) -> {
-            if (!cache.results.keepsEntries() && (key != null || cache.results.isLocal())) {
-                cache.evictAtEnd(transaction, key);
+            if (key != null || cache.results.isLocal()) {
+                cache.within(transaction).evictInDoubt(key);
             }
         });
     }
@@ -277,19 +277,12 @@ final class MethodChanges {
 
     /** A commit that throws may have happened. */
     void evictInstead(LateChange.Result result, CacheTransaction transaction) {
-        make(
-                result,
-                change -> {
-                    if (!change.cache().results.keepsEntries()) {
-                        change.cache().evictAtEnd(transaction, change.key());
-                    }
-                },
-                failure -> {});
+        make(result, change -> change.cache().within(transaction).evictInDoubt(change.key()), failure -> {});
     }
 
-    private static void evictCopies(CacheTransaction transaction, MethodCache cache, @Nullable Object key) {
-        if (cache.results.isLocal() && !cache.results.keepsEntries()) {
-            cache.evictAtEnd(transaction, key);
+    private static void evictIfLocal(CacheTransaction transaction, MethodCache cache, @Nullable Object key) {
+        if (cache.results.isLocal()) {
+            cache.within(transaction).evictInDoubt(key);
         }
     }
 }

@@ -131,7 +131,7 @@ final class MethodTransaction implements CommitListeners.Listener {
     private void repeatEarly() {
         if (!changes.early.isEmpty() && !TransactionSynchronizationManager.isCurrentTransactionReadOnly()) {
             var writing = Transactions.ofThread().changes();
-            changes.early.forEach(done -> done.cache().evictAtEnd(writing, done.key()));
+            changes.early.forEach(done -> done.cache().within(writing).evictAtEnd(done.key()));
         }
     }
 

@@ -1,7 +1,7 @@
 package io.concord.spring;
 
 import io.concord.cache.adapter.DirectCalls;
-import io.concord.jcache.api.CachedResults;
+import io.concord.cache.adapter.EngineCache;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -16,7 +16,7 @@ import reactor.core.scheduler.Schedulers;
 /** Reads one cache for methods that return a future or a publisher, and decides on which thread they run after a miss. */
 final class Retrievals {
     private final MethodCache cache;
-    private final CachedResults results;
+    private final EngineCache results;
     private final DirectCalls direct;
     private final Executor continuations;
 
@@ -55,7 +55,7 @@ final class Retrievals {
         var known = (stays || read.isDone())
                 && read.handle((found, failure) -> failure == null).join();
         if (call == null) {
-            if (known && results.isLocal() && !results.keepsEntries()) {
+            if (known && results.isLocal() && results.putsMayBeLoads()) {
                 direct.noteRead(key, read.join() != null);
             }
             var ended = stays || (known && results.isLocal())

@@ -5,16 +5,13 @@ import static java.util.Objects.requireNonNull;
 import io.concord.cache.adapter.DirectCache;
 import io.concord.cache.adapter.DirectCalls;
 import io.concord.cache.adapter.EngineCache;
-import io.concord.cache.adapter.LoadingThreads;
+import io.concord.cache.adapter.FailurePolicy;
 import io.concord.cache.adapter.LocalHits;
-import io.concord.jcache.api.CallContext;
-import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 
 /** Gives a cache that the application has built the rules for direct calls of a Spring cache. */
 record SpringDirectCache(ConcordSpringCache cache) implements DirectCache {
@@ -39,7 +36,7 @@ record SpringDirectCache(ConcordSpringCache cache) implements DirectCache {
     }
 
     @Override
-    public CallContext context() {
+    public FailurePolicy context() {
         return cache.methods;
     }
 
@@ -51,9 +48,8 @@ record SpringDirectCache(ConcordSpringCache cache) implements DirectCache {
     @Override
     public <T> Loaded<T> load(Supplier<T> loader) {
         var follower = cache.methods.follower;
-        Supplier<T> marked = () -> requireNonNull(LoadingThreads.during(loader::get));
         if (follower == null) {
-            return new Loaded<>(marked.get(), UnaryOperator.identity());
+            return DirectCache.super.load(loader);
         }
         var result = new AtomicReference<T>();
         var basis = new AtomicReference<DatabaseFollower.Basis>();
@@ -61,7 +57,7 @@ record SpringDirectCache(ConcordSpringCache cache) implements DirectCache {
                 follower,
                 true,
                 () -> {
-                    result.set(marked.get());
+                    result.set(DirectCache.super.load(loader).result());
                     return result.get() instanceof CompletableFuture<?> future
                             ? future
                             : CompletableFuture.completedFuture(result.get());
@@ -74,12 +70,6 @@ record SpringDirectCache(ConcordSpringCache cache) implements DirectCache {
     @Override
     public boolean followsDatabase() {
         return cache.methods.follower != null;
-    }
-
-    @Override
-    public OptionalLong beginPuts() {
-        cache.methods.watchDirectPut(false);
-        return cache.writes.stampInTransaction();
     }
 
     @Override

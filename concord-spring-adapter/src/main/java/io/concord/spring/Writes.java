@@ -8,15 +8,12 @@ import io.concord.jcache.api.CallContext;
 import io.concord.jcache.api.Outage;
 import io.concord.jcache.api.RefusedException;
 import io.concord.spring.internal.transaction.AfterEnd;
-import io.concord.spring.internal.transaction.CallTransaction;
 import io.concord.spring.internal.transaction.CommitListeners;
 import io.concord.spring.internal.transaction.DatabaseWork;
 import io.concord.spring.internal.transaction.ObservedWait;
 import io.concord.spring.internal.transaction.Stages;
 import io.concord.spring.internal.transaction.Transactions;
 import java.util.Objects;
-import java.util.OptionalLong;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -58,13 +55,13 @@ record Writes(
         }
     }
 
-    private interface Store {
-        CompletionStage<?> into(EngineCache results, Object key, Object value);
+    Write eviction(Object key) {
+        return eviction(key, EngineCache::evict);
     }
 
-    Write eviction(Object key) {
+    Write eviction(Object key, BiFunction<EngineCache, Object, CompletionStage<?>> how) {
         calls.forget(key);
-        return new Write(MethodCall.current(), Kind.EVICTION, key, results -> results.evict(key));
+        return new Write(MethodCall.current(), Kind.EVICTION, key, results -> how.apply(results, key));
     }
 
     Write clearing() {
@@ -82,18 +79,12 @@ record Writes(
             check.compare(call.name(), value);
             return new Write(call, Kind.LOAD, key, results -> CompletableFuture.completedFuture(false));
         }
-        var direct = call == null ? calls.beginPut(key) : null;
-        if (direct == null) {
-            calls.forget(key);
-        }
-        var isLoad = direct != null
-                ? direct.isLoad()
-                : call != null && misses != null && miss != null && misses.isLoad(call.getArguments(), value);
+        var put = call == null ? direct(key, delayed) : ofMethod(call, miss, key, value);
+        boolean isLoad = put.isLoad();
         var changes = call == null ? null : call.run().changes;
-        if (!isLoad && changes != null && changes.isRolledBack && !cache.results.keepsEntries()) {
+        if (!isLoad && changes != null && changes.isRolledBack && cache.results.evictsInDoubt()) {
             return eviction(key);
         }
-        var store = direct != null ? direct(direct, delayed) : ofMethod(Objects.requireNonNull(call), miss, isLoad);
         var raced = call != null && call.run().snapshots.isRaced();
         Supplier<@Nullable Object> keys = miss != null && miss.key().equals(key)
                 ? miss.snapshot()
@@ -105,16 +96,11 @@ record Writes(
             var keyThen = keys.get();
             var valueThen = values.get();
             if (keyThen != null && !raced && (value == null || valueThen != null)) {
-                return store.into(results, keyThen, storable.apply(keyThen, valueThen));
+                return store(put, call, results, keyThen, storable.apply(keyThen, valueThen));
             }
             var changed = new IllegalStateException(
                     "an argument or the result was changed before it could be stored; pass or return a copy");
-            if (cache.hasSharedPreset && !isLoad) {
-                return results.evictLoad(Objects.requireNonNullElse(keyThen, key))
-                        .thenCompose(evicted -> CompletableFuture.failedFuture(changed));
-            }
-            cache.notStored(changed);
-            return keyThen == null || isLoad ? CompletableFuture.completedFuture(false) : results.evict(keyThen);
+            return put.refuse(results, cache, keyThen, changed);
         });
     }
 
@@ -125,62 +111,42 @@ record Writes(
         return delayed && returned != null ? CallSnapshots.delayed(cache.results, returned) : () -> returned;
     }
 
-    private Store ofMethod(MethodCall call, CallMisses.@Nullable Miss miss, boolean isLoad) {
+    private PendingPut ofMethod(MethodCall call, CallMisses.@Nullable Miss miss, Object key, @Nullable Object value) {
+        calls.forget(key);
+        var put = call.run().put;
         if (miss == null) {
-            var age = call.run().ageOfPut(call.oldestData());
-            var since = age.isPresent() ? OptionalLong.of(cache.results.stampAt(age.getAsLong())) : age;
-            return (results, key, value) ->
-                    cache.tolerating(results, change(results, key, value, since), RuntimeException.class);
+            return put;
         }
-        if (!isLoad) {
-            return (results, key, value) ->
-                    cache.tolerating(results, results.fillOrEvict(key, value, miss.stamp()), RuntimeException.class);
+        if (!Objects.requireNonNull(call.misses()).isLoad(call.getArguments(), value)) {
+            return put.afterMiss(miss.stamp());
         }
         // The stamp of another cluster proves nothing.
-        long stamp = miss.cache().entries.getCacheManager().equals(cache.entries.getCacheManager()) ? miss.stamp() : 0;
-        return (results, key, value) ->
-                results.fill(key, Objects.requireNonNull(call.misses()).toStore(cache, value), stamp);
+        boolean isOwn = miss.cache().entries.getCacheManager().equals(cache.entries.getCacheManager());
+        return put.afterMiss(isOwn ? miss.stamp() : 0).asLoad();
     }
 
-    private Store direct(PendingPut put, boolean delayed) {
+    /** Without a proxy, the puts of annotations come here, too. A rollback must still remove them. */
+    private PendingPut direct(Object key, boolean delayed) {
+        var put = calls.beginPut(key);
         if (put.isLoad()
                 || (put.followsMiss()
                         && (cache.results.isLocal() || cache.hasSharedPreset)
                         && UnwrappedAdvice.isLoad())) {
-            return put.asLoad()::start;
+            return put.asLoad();
         }
-        cache.watchDirectPut(delayed);
-        // Without a proxy, the puts of annotations come here, too. A rollback must still remove them.
-        boolean isOfAdvice = cache.results.keepsEntries() && !cache.hasSharedPreset && UnwrappedAdvice.isPutOfAdvice();
-        boolean actsAtOnce = cache.results.keepsEntries() && !isOfAdvice;
-        var dated = put.followsMiss() || actsAtOnce ? put : put.inTransaction(stampInTransaction());
-        return (plain, key, value) -> {
-            var started = dated.start(isOfAdvice ? plain : plain.forDirectPuts(), key, value);
-            if (value instanceof Throwable) {
-                return cache.tolerating(plain, started, RuntimeException.class);
-            }
-            return put.followsMiss() ? cache.tolerating(plain, started, RefusedException.class) : started;
-        };
+        cache.watchDirectPut(cache.results, delayed);
+        return put.asCopyIf(cache.results, UnwrappedAdvice::isPutOfAdvice).inTransaction(cache.results, cache);
     }
 
-    /** An estimated start would turn too many puts into evictions, so the put then counts from its call. */
-    OptionalLong stampInTransaction() {
-        var transaction = DatabaseWork.transaction();
-        if (transaction == null || !transaction.defers()) {
-            return OptionalLong.empty();
+    /** A method has succeeded even if its result or exception cannot be stored. */
+    private CompletionStage<?> store(
+            PendingPut put, @Nullable MethodCall call, EngineCache results, Object key, Object value) {
+        var misses = call == null || !put.isLoad() ? null : call.misses();
+        var started = put.start(results, key, misses == null ? value : misses.toStore(cache, value));
+        if (call != null || value instanceof Throwable) {
+            return cache.tolerating(results, started, RuntimeException.class);
         }
-        if (CallTransaction.hasReportedStart()) {
-            return OptionalLong.of(
-                    cache.results.stampAt(DatabaseWork.oldestData().orElseThrow()));
-        }
-        cache.refreshStamp();
-        return OptionalLong.of(cache.results.stamp());
-    }
-
-    private static CompletionStage<?> change(EngineCache results, Object key, Object value, OptionalLong since) {
-        return since.isPresent()
-                ? results.put(key, value, Set.of(), since.getAsLong())
-                : results.put(key, value, Set.of());
+        return put.followsMiss() ? cache.tolerating(results, started, RefusedException.class) : started;
     }
 
     /**
@@ -253,7 +219,9 @@ record Writes(
         var found = new CompletableFuture<Boolean>();
         boolean cannotWait = atOnce
                 || DatabaseWork.hasCommittedParts()
-                || (call == null ? cache.results.keepsEntries() : call.method().mayHaveDecorator());
+                || (call == null
+                        ? cache.results.putsActAtOnce(true)
+                        : call.method().mayHaveDecorator());
         transaction.write(cannotWait, () -> start(write, transaction), stage -> {
             if (!found.isDone()) {
                 found.complete(awaitNow.test(stage));

@@ -116,13 +116,8 @@ final class CacheFacade implements EngineCache {
     }
 
     @Override
-    public boolean keepsEntries() {
-        return entries().retention() != Retention.NONE;
-    }
-
-    @Override
-    public boolean hasSharedPreset() {
-        return entries().retention() == Retention.PUTS;
+    public Retention retention() {
+        return entries().retention();
     }
 
     @Override
@@ -376,7 +371,7 @@ final class CacheFacade implements EngineCache {
                     ? change.apply(slot)
                     : evictAll(key, aliases).thenCombine(change.apply(slot), (evicted, result) -> result);
         } catch (UnsupportedKeyException e) {
-            if (value != null && hasSharedPreset()) {
+            if (value != null && retention().sparesPuts()) {
                 return CompletableFuture.failedFuture(new IllegalArgumentException(
                         "cache '" + entries().name() + "' cannot store a put: " + e.getMessage()
                                 + ". Use a text, a number or a record as its key",
@@ -501,11 +496,6 @@ final class CacheFacade implements EngineCache {
     }
 
     @Override
-    public CompletionStage<@Nullable Object> putIfAbsent(Object key, Object value) {
-        return putIfAbsent(key, value, Long.MAX_VALUE);
-    }
-
-    @Override
     public CompletionStage<@Nullable Object> putIfAbsent(Object key, Object value, long stamp) {
         if (state().availability.rollsBack() && policy().isOffline()) {
             return CompletableFuture.failedFuture(Availability.notSent());
@@ -535,8 +525,10 @@ final class CacheFacade implements EngineCache {
     }
 
     @Override
-    public CompletionStage<?> evictLoad(Object key) {
-        return write(key, slot -> cache.spellings().removeWith(rules(), key, true, () -> rules().evictLoad(slot)));
+    public CompletionStage<?> evictRefused(Object key) {
+        return retention().sparesPuts()
+                ? write(key, slot -> cache.spellings().removeWith(rules(), key, true, () -> rules().evictLoad(slot)))
+                : evict(key);
     }
 
     @Override

@@ -6,7 +6,6 @@ import io.concord.cache.backend.Backend.EntrySlot;
 import io.concord.cache.backend.Backend.Held;
 import io.concord.cache.backend.PrivateChanges;
 import io.concord.cache.backend.Relay;
-import io.concord.cache.backend.Retention;
 import io.concord.cache.backend.Scope;
 import io.concord.cache.backend.Stages;
 import io.concord.jcache.api.CacheTransaction;
@@ -149,7 +148,7 @@ public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches 
         var target = new Target(change.cache, change.scope);
         if (change.scope instanceof Scope.One
                 && changes.size() >= TARGETS_MAX
-                && change.cache.store.retention() == Retention.NONE) {
+                && change.cache.store.retention().evictsInDoubt()) {
             change.first.complete(false);
             add(clearInsteadOf(change));
             return;
@@ -210,7 +209,7 @@ public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches 
     synchronized void addFill(CacheState cache, Scope scope) {
         var all = cache.store.isLocal() ? filledLocally : filled;
         all.add(new Target(
-                cache, all.size() < TARGETS_MAX || cache.store.retention() != Retention.NONE ? scope : Scope.ALL));
+                cache, all.size() < TARGETS_MAX || !cache.store.retention().evictsInDoubt() ? scope : Scope.ALL));
     }
 
     /** Forgets the change and the load of an entry that was overwritten since. Returns whether the set still clears its cache. */
@@ -376,7 +375,8 @@ public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches 
         synchronized (this) {
             evictions = changes.values().stream()
                     .filter(change -> !change.isSent
-                            && (change.value == null || change.cache.store.retention() == Retention.NONE))
+                            && (change.value == null
+                                    || change.cache.store.retention().evictsInDoubt()))
                     .map(change -> CacheChange.evicting(change.cache, change.scope, null))
                     .toList();
         }

@@ -1,7 +1,6 @@
 package io.concord.cache;
 
 import io.concord.cache.backend.Backend;
-import io.concord.cache.backend.Retention;
 import io.concord.cache.backend.Scope;
 import io.concord.cache.backend.Stages;
 import java.util.LinkedHashMap;
@@ -70,7 +69,7 @@ public final class EvictionRetries {
 
         void add(Scope scope) {
             synchronized (EvictionRetries.this) {
-                if (store.retention() != Retention.NONE) {
+                if (!store.retention().evictsInDoubt()) {
                     addWithoutClear(scope);
                 } else {
                     addOrClear(scope);

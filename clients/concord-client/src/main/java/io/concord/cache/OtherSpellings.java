@@ -1,6 +1,5 @@
 package io.concord.cache;
 
-import io.concord.cache.backend.Retention;
 import io.concord.cache.backend.Scope;
 import io.concord.cache.cluster.ClusterBackend;
 import io.concord.cache.cluster.OpeningRequest;
@@ -21,7 +20,7 @@ import java.util.function.Supplier;
 record OtherSpellings(ClusterBackend cluster, KeySpellings spellings) {
     /** Excludes a cache with a {@code CacheWriter}, because these removals would bypass it. */
     private boolean apply() {
-        return cluster.retention() == Retention.PUTS && !cluster.integration().hasWriter();
+        return cluster.retention().sparesPuts() && !cluster.integration().hasWriter();
     }
 
     void noteRead(Object key) {

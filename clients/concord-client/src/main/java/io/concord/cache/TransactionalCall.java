@@ -82,10 +82,10 @@ public record TransactionalCall(
     CompletionStage<@Nullable Object> readOwn(ChangeSet.Own own, EntrySlot slot) {
         var load =
                 own.load() != null || own.isChanged() ? own.load() : SessionLoads.find(sessions.session(), cache, slot);
-        if (own.isChanged() && own.put() == null && (load == null || cache.store.retention() == Retention.PUTS)) {
+        if (own.isChanged() && own.put() == null && (load == null || retention().sparesPuts())) {
             // The answer also brings the stamp that the private load needs.
             return cache.read(slot, slot::readPut)
-                    .thenCompose(read -> read.value() != null && cache.store.retention() == Retention.PUTS
+                    .thenCompose(read -> read.value() != null && retention().sparesPuts()
                             ? CompletableFuture.<@Nullable Object>completedFuture(read.value())
                             : readKept(own, load));
         }
@@ -205,7 +205,7 @@ public record TransactionalCall(
         long stamp = aged(missStamp);
         // Before the commit, other instances would load the old row again.
         boolean waits = hasDirectPuts && cache.store.isLocal() && transaction != null && transaction.defers();
-        if (waits || putsAtOnce() || ownState(slot).isChanged() || hasFailed(transaction)) {
+        if (waits || retention().putsActAtOnce(hasDirectPuts) || ownState(slot).isChanged() || hasFailed(transaction)) {
             return put(slot, value, Set.of(), stamp);
         }
         removeAtRollback(transaction, slot.scope());
@@ -219,7 +219,7 @@ public record TransactionalCall(
     /** A read that has given up can leave the stamp 0, with which the cluster would check nothing. */
     private CompletionStage<FillResult> replace(EntrySlot slot, Object value, long stamp) {
         var tags = cache.policy.tags(slot.key(), value);
-        if (cache.store.retention() != Retention.NONE && !cache.store.isLocal()) {
+        if (!retention().evictsInDoubt() && !cache.store.isLocal()) {
             return slot.put(value, tags).thenApply(done -> new FillResult(true, null));
         }
         return stamp != 0 || cache.store.isLocal() || !cache.availability.limitsReads()
@@ -242,7 +242,7 @@ public record TransactionalCall(
     /** Stores the value unless its key has changed after the stamp, and otherwise evicts the key. */
     public CompletionStage<?> put(EntrySlot slot, Object value, Set<String> tags, long stamp) {
         var transaction = transactionOfChange();
-        if (putsAtOnce()) {
+        if (retention().putsActAtOnce(hasDirectPuts)) {
             if (cache.policy.isOffline()) {
                 // The cluster can return before the commit, and other instances then load the old row.
                 repeat(slot.scope());
@@ -253,7 +253,7 @@ public record TransactionalCall(
                         return slot.put(value, all);
                     })
                     .whenComplete((stored, failure) -> {
-                        if (failure != null && cache.store.retention() == Retention.PUTS) {
+                        if (failure != null && retention().sparesPuts()) {
                             // The transaction may still commit, and until then other callers load the old row.
                             repeat(transaction, slot.scope());
                         }
@@ -283,15 +283,13 @@ public record TransactionalCall(
         return submit(put);
     }
 
-    /** Such a value, for example a count of failed logins, does not depend on the database. */
-    private boolean putsAtOnce() {
-        return cache.store.retention() == Retention.PUTS
-                || (hasDirectPuts && cache.store.retention() != Retention.NONE);
+    private Retention retention() {
+        return cache.store.retention();
     }
 
     /** Keeps the end of a transaction from removing a value that is stored now, because of an earlier load, eviction or clear. */
     private void keepAfterEnd(@Nullable CacheTransaction transaction, EntrySlot slot, Object value, Set<String> tags) {
-        if (transaction == null || cache.store.retention() == Retention.PUTS) {
+        if (transaction == null || retention().sparesPuts()) {
             return;
         }
         boolean isCleared = false;
@@ -344,7 +342,7 @@ public record TransactionalCall(
             repeat(scope);
             cache.changeOrPostpone(scope, () -> cache.store.discard(scope));
         }
-        if (putsAtOnce()) {
+        if (retention().putsActAtOnce(hasDirectPuts)) {
             return cache.afterEarlierChanges(scope, write).thenApply(filled -> {
                 if (filled.stored()) {
                     keepAfterEnd(transaction, slot, value, allTags(slot, value, Set.of()));
@@ -389,7 +387,7 @@ public record TransactionalCall(
         return hasOwnPut ? evicted.thenApply(found -> true) : evicted;
     }
 
-    /** See {@link io.concord.cache.adapter.EngineCache#evictLoad}. */
+    /** See {@link io.concord.cache.adapter.EngineCache#evictRefused}. */
     CompletionStage<Boolean> evictLoad(EntrySlot slot) {
         return submit(CacheChange.evicting(cache, slot.scope(), null));
     }
@@ -456,7 +454,7 @@ public record TransactionalCall(
         if (transaction != null
                 && transaction.defers()
                 && cache.store.allowsDelay()
-                && cache.store.retention() != Retention.PUTS
+                && !retention().evictionsActAtOnce()
                 && (transaction.open().isEnding() || !Suspensions.include(transaction))
                 && transaction.defer()) {
             change.isAwaited = transaction.open().isEnding();
@@ -465,7 +463,7 @@ public record TransactionalCall(
             record(transaction, change);
         } else {
             skipAfterRollback(change, change.value == null);
-            if (change.value != null && cache.store.retention() != Retention.NONE) {
+            if (change.value != null && !retention().evictsInDoubt()) {
                 removeAtRollback(transaction, change.scope);
             }
             change.isSent = true;
@@ -477,7 +475,9 @@ public record TransactionalCall(
 
     /** A rollback has nothing to undo for a put that still waits, or for an eviction that is done. */
     private void skipAfterRollback(CacheChange change, boolean needsNoUndo) {
-        if (needsNoUndo && change.afterRollback == AfterRollback.EVICT && cache.store.retention() != Retention.NONE) {
+        if (needsNoUndo
+                && change.afterRollback == AfterRollback.EVICT
+                && !retention().evictsInDoubt()) {
             change.afterRollback = AfterRollback.SKIP;
         }
     }

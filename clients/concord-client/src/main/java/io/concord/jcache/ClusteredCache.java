@@ -2,6 +2,7 @@ package io.concord.jcache;
 
 import io.concord.cache.CacheEngine;
 import io.concord.cache.EngineParts;
+import io.concord.cache.adapter.FailurePolicy;
 import io.concord.cache.adapter.FrameworkSettings;
 import io.concord.cache.adapter.PlainDirectCache;
 import io.concord.cache.cluster.EntryState;
@@ -23,7 +24,7 @@ import io.concord.jcache.event.CacheListeners;
 import io.concord.jcache.operation.Call;
 import io.concord.jcache.operation.Conditions;
 import io.concord.jcache.operation.JCacheIntegration;
-import io.concord.jcache.operation.ReadThroughPolicy;
+import io.concord.jcache.operation.ReadThrough;
 import io.concord.jcache.operation.Reads;
 import io.concord.jcache.operation.Removals;
 import io.concord.jcache.operation.Writes;
@@ -68,7 +69,8 @@ sealed class ClusteredCache<K, V> extends SynchronousCache<K, V> implements Conc
         if (wiring.readsThrough()) {
             wiring.state()
                     .loadWith(engine.entryLoads(
-                            new ReadThroughPolicy(wiring.store().namespace()),
+                            FailurePolicy.ofReadThrough(
+                                    wiring.store().namespace().toString(), ReadThrough.class.getName()),
                             JCacheIntegration.of(wiring.withoutIntegration(), open.steps())));
         }
     }

@@ -4,7 +4,7 @@ import io.concord.cache.EvictionRetries;
 import io.concord.cache.adapter.Availability;
 import io.concord.cache.adapter.DirectCache;
 import io.concord.cache.adapter.EngineManager;
-import io.concord.cache.adapter.FailurePolicy;
+import io.concord.cache.adapter.FailurePolicy.Options;
 import io.concord.cache.adapter.PlainDirectCache;
 import io.concord.cache.backend.CallerThread;
 import io.concord.cache.cluster.BulkRemovals;
@@ -21,6 +21,7 @@ import io.concord.core.model.Tag;
 import io.concord.core.operation.DataOutcome;
 import io.concord.core.protocol.ErrorCode;
 import io.concord.core.protocol.batch.BatchOperation;
+import io.concord.jcache.api.CallContext;
 import io.concord.jcache.api.ConcordCache;
 import io.concord.jcache.api.ConcordCaches;
 import io.concord.jcache.api.Eviction;
@@ -205,12 +206,8 @@ final class ConcordCacheManager implements EngineManager, ConcordCaches, Embedde
     public synchronized DirectCache openDirect(
             String name, Map<String, String> settings, @Nullable ToLongBiFunction<Object, Object> weigher) {
         var cache = openLocal(name, settings);
-        var policy = new FailurePolicy(
-                name,
-                cache.resultMode(Optional.empty(), Optional.empty()),
-                outage,
-                FailurePolicy.Options.usual(weigher));
-        var direct = new PlainDirectCache(policy, cache.openEngine(policy).results());
+        var direct = new PlainDirectCache(
+                cache, outage, Options.usual(Options.LOGGER_OF_CLIENT, weigher), new CallContext() {});
         cache.direct = direct;
         return direct;
     }

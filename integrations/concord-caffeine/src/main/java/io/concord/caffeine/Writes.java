@@ -72,11 +72,10 @@ record Writes(OpenCache cache) {
         if (cache.isInTransaction() && !put.isLoad()) {
             // The listener gets the present value before the commit, so that object must not return to the cache.
             boolean isReported = cache.options.listener() != null && cache.entries.peek(key) == value;
-            return isReported ? results.evict(key) : put.start(results.forDirectPuts(), key, value);
+            return isReported ? results.evict(key) : put.start(results, key, value);
         }
         var offer = put.isLoad() ? cache.removals.offerLoad(key, value) : cache.removals.offerPut(key, value);
-        return start(results.forDirectPuts(), puts -> put.start(puts, key, value))
-                .whenComplete((done, failure) -> offer.run());
+        return start(results, puts -> put.start(puts, key, value)).whenComplete((done, failure) -> offer.run());
     }
 
     private void change(Function<EngineCache, CompletionStage<?>> changes) {

@@ -4,10 +4,14 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import io.concord.jcache.api.CachedResults;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -29,7 +33,9 @@ class OneOwnerTest {
     void one_class_decides_on_failures() {
         classes()
                 .that()
-                .implement(INTERNAL + "Availability$Policy")
+                .implement("io.concord.jcache.api.ResultPolicy")
+                .and()
+                .areNotInterfaces()
                 .should()
                 .beAssignableTo(INTERNAL + "FailurePolicy")
                 .check(CODE);
@@ -43,6 +49,36 @@ class OneOwnerTest {
                 .should()
                 .callConstructor(INTERNAL + "DirectMisses", "java.util.function.LongSupplier")
                 .check(CODE);
+    }
+
+    @Test
+    void only_the_engine_decides_how_old_a_put_is() {
+        noClasses()
+                .that()
+                .resideInAnyPackage("io.concord.cdi..", "io.concord.quarkus..", "io.concord.caffeine..")
+                .or()
+                .haveNameMatching("io.concord.spring.Writes(\\$.*)?")
+                .should()
+                .accessTargetWhere(methodOfCache("stampAt", "refreshStamp"))
+                .check(CODE);
+    }
+
+    @Test
+    void only_the_engine_asks_for_the_kind_of_a_cache() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackage("io.concord.cache..")
+                .should()
+                .accessTargetWhere(methodOfCache("keepsEntries", "retention"))
+                .check(CODE);
+    }
+
+    /** Also matches a method reference. */
+    private static DescribedPredicate<JavaAccess<?>> methodOfCache(String... names) {
+        return DescribedPredicate.describe(
+                "the target is a cache's " + String.join(" or ", names),
+                access -> Set.of(names).contains(access.getName())
+                        && access.getTargetOwner().isAssignableTo(CachedResults.class));
     }
 
     /** An adapter could find a further interface only by a cast, which a decorator breaks. */

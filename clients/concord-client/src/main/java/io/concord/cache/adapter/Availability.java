@@ -1,7 +1,6 @@
 package io.concord.cache.adapter;
 
 import io.concord.cache.backend.Backend;
-import io.concord.cache.backend.Retention;
 import io.concord.cache.backend.Stages;
 import io.concord.jcache.api.OnUnavailable;
 import io.concord.jcache.api.Outage;
@@ -209,7 +208,9 @@ public final class Availability {
 
     /** The time of a loader or a writer is the application's own. A miss in a cache of state could reset a counter. */
     public boolean limitsReads() {
-        return !mode.needsCluster() && !store().hasLoaderOrWriter() && store().retention() == Retention.NONE;
+        return !mode.needsCluster()
+                && !store().hasLoaderOrWriter()
+                && store().retention().evictsInDoubt();
     }
 
     /** Returns whether reads have stopped waiting. */
@@ -231,7 +232,7 @@ public final class Availability {
             return CompletableFuture.completedFuture(otherwise.get());
         }
         var begun = read.get();
-        return outage == null || store().retention() != Retention.NONE
+        return outage == null || !store().retention().evictsInDoubt()
                 ? begun
                 : store().endsWithin(begun, OWN_CHANGES_NANOS)
                         .thenCompose(hasEnded -> hasEnded ? begun : leave(begun, lateChanges, otherwise));

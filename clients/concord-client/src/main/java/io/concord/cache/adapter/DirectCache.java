@@ -1,7 +1,7 @@
 package io.concord.cache.adapter;
 
-import io.concord.jcache.api.CallContext;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -43,21 +43,26 @@ public interface DirectCache {
         return calls();
     }
 
-    CallContext context();
+    /** Returns the policy, which knows the transaction of each thread. */
+    FailurePolicy context();
 
     /** See {@link EngineCache#get(Object, Supplier)}. It refreshes no value. */
     Object get(Object key, Supplier<Object> loader);
 
     /** Runs a loader whose values the caller fills in. It may return a map or a future. */
-    <T> Loaded<T> load(Supplier<T> loader);
+    default <T> Loaded<T> load(Supplier<T> loader) {
+        return new Loaded<>(Objects.requireNonNull(LoadingThreads.during(loader::get)), UnaryOperator.identity());
+    }
 
     /** Returns whether the cache stores only values whose SQL has run within {@link #load} or {@link #get}. */
     default boolean followsDatabase() {
         return false;
     }
 
-    /** Call it before direct puts. Returns the stamp for {@link PendingPut#inTransaction}. */
-    OptionalLong beginPuts();
+    /** Call it before direct puts. Returns the stamp for {@link PendingPut#inTransaction(OptionalLong)}. */
+    default OptionalLong beginPuts() {
+        return PendingPut.beginDirect(engine(), context());
+    }
 
     /** Starts changes, and waits for them. In a transaction, its end sends them and waits. */
     void change(Function<EngineCache, CompletionStage<?>> changes);

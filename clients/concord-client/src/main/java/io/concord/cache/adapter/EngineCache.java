@@ -1,5 +1,6 @@
 package io.concord.cache.adapter;
 
+import io.concord.cache.backend.Retention;
 import io.concord.jcache.api.CachedResults;
 import io.concord.jcache.api.CallContext;
 import java.time.Duration;
@@ -10,7 +11,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cache of the engine with all that Concord's own adapters need. {@link CachedResults} is released, so new abilities are declared here.
+ * A cache as Concord's own adapters for frameworks use it. It adds the operations that the released interface {@link CachedResults} lacks.
  * Thread-safe.
  */
 public interface EngineCache extends CachedResults {
@@ -31,11 +32,36 @@ public interface EngineCache extends CachedResults {
     /** Returns a view whose reads with a loader wait at most this long for the loads of other callers, and then load themselves. */
     EngineCache waitingAtMost(Duration limit);
 
+    /** For the engine. An adapter asks one of the following methods. */
+    Retention retention();
+
+    @Override
+    default boolean keepsEntries() {
+        return !evictsInDoubt();
+    }
+
+    /** See {@link Retention#evictsInDoubt}. */
+    default boolean evictsInDoubt() {
+        return retention().evictsInDoubt();
+    }
+
     /** Returns whether the cache has {@code preset=shared}. The application then relies on each put, so a put that is not stored must throw. */
-    boolean hasSharedPreset();
+    default boolean hasSharedPreset() {
+        return retention().sparesPuts();
+    }
+
+    /** See {@link Retention#putsActAtOnce}. */
+    default boolean putsActAtOnce(boolean isDirect) {
+        return retention().putsActAtOnce(isDirect);
+    }
+
+    /** See {@link Retention#putsMayBeLoads}. */
+    default boolean putsMayBeLoads() {
+        return retention().putsMayBeLoads();
+    }
 
     /** Evicts a key after its adapter has refused a put. With {@code preset=shared}, an earlier put stays. */
-    CompletionStage<?> evictLoad(Object key);
+    CompletionStage<?> evictRefused(Object key);
 
     /** Returns whether the cache has local values and {@code put-after-miss=load}. */
     boolean putAfterMissIsLoad();
@@ -70,6 +96,11 @@ public interface EngineCache extends CachedResults {
      */
     void returned(Object key, @Nullable Object result, long stamp);
 
+    @Override
+    default CompletionStage<@Nullable Object> putIfAbsent(Object key, Object value) {
+        return putIfAbsent(key, value, Long.MAX_VALUE);
+    }
+
     /** Like {@link #putIfAbsent(Object, Object)}, but drops a local value at once if its key has changed after the stamp. */
     CompletionStage<@Nullable Object> putIfAbsent(Object key, Object value, long stamp);
 
@@ -80,6 +111,13 @@ public interface EngineCache extends CachedResults {
      * @param key null for all keys
      */
     void evictAtEnd(@Nullable Object key);
+
+    /** Like {@link #evictAtEnd}, for a change that may not happen. It has no effect on a cache whose entries are no copies. */
+    default void evictInDoubt(@Nullable Object key) {
+        if (evictsInDoubt()) {
+            evictAtEnd(key);
+        }
+    }
 
     /** Like {@link #whenReady}, but also completes when a read would stop waiting. */
     CompletionStage<?> whenReadyOrLate();

@@ -1,11 +1,16 @@
 package io.concord.cache.adapter;
 
 import io.concord.cache.backend.Stages;
+import io.concord.core.model.InvalidValueException;
+import io.concord.core.protocol.ErrorCode;
+import io.concord.jcache.api.CacheTransaction.Outcome;
+import io.concord.jcache.api.OnUnavailable;
 import io.concord.jcache.api.Outage;
 import io.concord.jcache.api.RefusedException;
 import io.concord.jcache.api.ResultMode;
 import io.concord.jcache.api.UndecodableException;
 import io.concord.jcache.api.UnsupportedKeyException;
+import io.concord.jcache.api.Values;
 import io.concord.spi.Failures;
 import java.lang.System.Logger.Level;
 import java.util.Map;
@@ -15,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.ToLongBiFunction;
 import javax.cache.integration.CacheWriterException;
@@ -27,12 +33,11 @@ import org.jspecify.annotations.Nullable;
 public class FailurePolicy implements Availability.Policy {
     private static final Set<String> DENIALS = Set.of("forbidden", "unauthorized", "token-revoked");
 
-    /** Applications configure the loggers of their adapter. */
-    private final System.Logger log = System.getLogger(
-            getClass() == FailurePolicy.class
-                    ? "io.concord.cache.internal.FailurePolicy"
-                    : getClass().getName());
+    /** The cluster lacks room for a value, or the key has a put that this instance cannot read. */
+    private static final Set<String> NO_ROOM =
+            Set.of(ErrorCode.STORAGE_FULL.code(), ErrorCode.TOO_LARGE.code(), "put-unreadable");
 
+    private final System.Logger log;
     private final String subject;
     private final Availability availability;
     private final Options options;
@@ -40,9 +45,12 @@ public class FailurePolicy implements Availability.Policy {
     private final SkippedOperations unstoredResults;
     private final Map<String, SkippedOperations> byConsequence = new ConcurrentHashMap<>();
     private final AtomicLong failuresAfterCommit = new AtomicLong();
+    private final AtomicBoolean hasWarnedOfRollback = new AtomicBoolean();
 
     /** The failures that the application does not get. Outages follow {@code on-unavailable} instead. */
     public enum Tolerance {
+        /** For JCache's read-through: the caller gets a loaded value for which the cache has no room. */
+        LOADS_WITHOUT_ROOM,
         UNSUPPORTED_KEYS,
         UNSUPPORTED_KEYS_AND_UNDECODABLE_VALUES,
         ALL
@@ -51,20 +59,31 @@ public class FailurePolicy implements Availability.Policy {
     /**
      * The differences between the adapters.
      *
+     * @param logger the name by which applications configure the warnings
      * @param kind the word for a cache in warnings
      * @param weigher null to estimate the bytes of each value
      */
     public record Options(
+            String logger,
             String kind,
             Tolerance tolerance,
             boolean awaitsWrites,
             @Nullable ToLongBiFunction<Object, Object> weigher) {
-        public static Options usual(@Nullable ToLongBiFunction<Object, Object> weigher) {
-            return new Options("cache", Tolerance.UNSUPPORTED_KEYS_AND_UNDECODABLE_VALUES, true, weigher);
+        public static final String LOGGER_OF_CLIENT = "io.concord.cache.internal.FailurePolicy";
+
+        public static Options usual(String logger, @Nullable ToLongBiFunction<Object, Object> weigher) {
+            return new Options(logger, "cache", Tolerance.UNSUPPORTED_KEYS_AND_UNDECODABLE_VALUES, true, weigher);
         }
     }
 
-    public FailurePolicy(String name, ResultMode mode, Outage outage, Options options) {
+    /** Returns the policy for the loads of JCache's shared entries. Each request waits for its timeout. */
+    public static FailurePolicy ofReadThrough(String name, String logger) {
+        var options = new Options(logger, "cache", Tolerance.LOADS_WITHOUT_ROOM, true, null);
+        return new FailurePolicy(name, new ResultMode(Values.SHARED, OnUnavailable.FAIL), null, options);
+    }
+
+    public FailurePolicy(String name, ResultMode mode, @Nullable Outage outage, Options options) {
+        this.log = System.getLogger(options.logger());
         this.subject = options.kind() + " '" + name + "'";
         this.availability = new Availability(name, mode, outage);
         this.options = options;
@@ -125,9 +144,47 @@ public class FailurePolicy implements Availability.Policy {
 
     @Override
     public final void notStored(Throwable failure) {
+        if (options.tolerance() == Tolerance.LOADS_WITHOUT_ROOM && !lacksRoom(failure)) {
+            throw new CompletionException(failure);
+        }
         if (!isExpected(failure)) {
             unstoredResults.record(Failures.cause(failure));
         }
+    }
+
+    /** The codec already refuses a value that no cluster accepts. */
+    private static boolean lacksRoom(Throwable failure) {
+        return (Failures.cause(failure) instanceof RefusedException refused && NO_ROOM.contains(refused.code()))
+                || failure.getCause() instanceof InvalidValueException;
+    }
+
+    /** Waits for a recent stamp, so that a put does not take an old change for a race. */
+    final void awaitRecentStamp(EngineCache cache) {
+        if (options.awaitsWrites() && !cache.putsActAtOnce(false)) {
+            cache.refreshStamp().toCompletableFuture().join();
+        }
+    }
+
+    /**
+     * Call it for a direct put. The log tells once that a rollback has discarded one.
+     *
+     * @param isDelayed whether the framework itself delays the put until the commit
+     */
+    public final void watchDirectPut(EngineCache cache, boolean isDelayed) {
+        var transaction = hasWarnedOfRollback.get() || cache.hasSharedPreset() ? null : transaction();
+        if (transaction == null || (!isDelayed && (transaction.isReadOnly() || cache.putsActAtOnce(true)))) {
+            return;
+        }
+        transaction.atEnd(hasWarnedOfRollback, outcome -> {
+            if (outcome != Outcome.COMMITTED && !hasWarnedOfRollback.getAndSet(true)) {
+                log.log(
+                        Level.WARNING,
+                        subject + ": a rollback has discarded a direct put. If the value must stay, like a count of"
+                                + " failed logins, set preset=shared for this cache"
+                                + (isDelayed ? ", and do not make its cache manager transaction-aware" : ""));
+            }
+            return Stages.DONE;
+        });
     }
 
     /** Waits for a step of a read, also on an interrupted thread. Returns null after a failure that counts as a miss. */
@@ -237,7 +294,7 @@ public class FailurePolicy implements Availability.Policy {
         return failuresAfterCommit.get();
     }
 
-    private static <T extends @Nullable Object> T join(CompletionStage<T> stage) {
+    static <T extends @Nullable Object> T join(CompletionStage<T> stage) {
         try {
             return stage.toCompletableFuture().join();
         } catch (CompletionException e) {

@@ -1,5 +1,6 @@
 package io.concord.cache.adapter;
 
+import io.concord.cache.backend.Retention;
 import io.concord.jcache.api.CachedResults;
 import io.concord.jcache.api.CallContext;
 import io.concord.jcache.api.HitVerifier;
@@ -53,8 +54,8 @@ public class ForwardingCache implements EngineCache {
     }
 
     @Override
-    public boolean hasSharedPreset() {
-        return engine != null && engine.hasSharedPreset();
+    public Retention retention() {
+        return engine != null ? engine.retention() : target.keepsEntries() ? Retention.ENTRIES : Retention.NONE;
     }
 
     @Override
@@ -101,12 +102,12 @@ public class ForwardingCache implements EngineCache {
 
     @Override
     public CompletionStage<@Nullable Object> putIfAbsent(Object key, Object value, long stamp) {
-        return engine == null ? putIfAbsent(key, value) : engine.putIfAbsent(key, value, stamp);
+        return engine == null ? target.putIfAbsent(key, value) : engine.putIfAbsent(key, value, stamp);
     }
 
     @Override
-    public CompletionStage<?> evictLoad(Object key) {
-        return engine == null ? evict(key) : engine.evictLoad(key);
+    public CompletionStage<?> evictRefused(Object key) {
+        return engine == null ? evict(key) : engine.evictRefused(key);
     }
 
     @Override
@@ -124,11 +125,6 @@ public class ForwardingCache implements EngineCache {
     @Override
     public CompletionStage<?> whenReachable() {
         return engine == null ? whenReady() : engine.whenReachable();
-    }
-
-    @Override
-    public boolean keepsEntries() {
-        return target.keepsEntries();
     }
 
     @Override
@@ -219,11 +215,6 @@ public class ForwardingCache implements EngineCache {
     @Override
     public CompletionStage<?> put(Object key, Object value, Set<String> tags, long stamp) {
         return target.put(key, value, tags, stamp);
-    }
-
-    @Override
-    public CompletionStage<@Nullable Object> putIfAbsent(Object key, Object value) {
-        return target.putIfAbsent(key, value);
     }
 
     @Override

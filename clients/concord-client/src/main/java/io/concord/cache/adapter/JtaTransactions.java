@@ -9,15 +9,14 @@ import jakarta.transaction.Synchronization;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The context of calls that run in the JTA transaction of their thread. It ends a {@link CacheTransaction} with each such transaction.
- * Load this class only if the application has the API of JTA. Thread-safe.
+ * Finds the JTA transaction of the calling thread, and sends its changes of caches when it ends. Load this class only if the application has
+ * the API of JTA. Thread-safe.
  */
-public final class JtaTransactions implements CallContext {
+public final class JtaTransactions implements CallContext, ReportedStart {
     static {
         // On the module path, the client requires no module of JTA, because most applications lack it.
         JtaTransactions.class.getModule().addReads(apiModule());
@@ -58,13 +57,19 @@ public final class JtaTransactions implements CallContext {
     @Override
     public @Nullable CacheTransaction transaction() {
         var ending = current();
-        return ending == null ? null : ending.changes();
+        return ending == null ? null : ending.changes;
     }
 
     @Override
     public OptionalLong oldestData() {
         var ending = current();
-        return ending == null ? OptionalLong.empty() : OptionalLong.of(ending.beganNanos());
+        return ending == null ? OptionalLong.empty() : OptionalLong.of(ending.beganNanos);
+    }
+
+    @Override
+    public boolean hasReportedStart() {
+        var ending = current();
+        return ending != null && ending.isReported;
     }
 
     private @Nullable Ending current() {
@@ -78,7 +83,7 @@ public final class JtaTransactions implements CallContext {
         if (ending == null) {
             return new Ending(CacheTransaction.failed(), System.nanoTime());
         }
-        Suspensions.see(ending.changes());
+        Suspensions.see(ending.changes);
         return ending;
     }
 
@@ -87,10 +92,7 @@ public final class JtaTransactions implements CallContext {
         try {
             var ending = (Ending) registry.getResource(Ending.class);
             if (ending == null && registry.getTransactionStatus() == Status.STATUS_ACTIVE) {
-                long began = registry.getResource(JtaTransactions.class) instanceof Long noted
-                        ? noted
-                        : DataAge.ofUnseenStart();
-                ending = new Ending(see(registry), began);
+                ending = new Ending(see(registry), (Long) registry.getResource(JtaTransactions.class));
                 registry.registerInterposedSynchronization(ending);
                 registry.putResource(Ending.class, ending);
             }
@@ -100,27 +102,46 @@ public final class JtaTransactions implements CallContext {
         }
     }
 
-    /** @param beganNanos the earliest {@link System#nanoTime} at which the transaction can have begun */
-    private record Ending(CacheTransaction changes, long beganNanos, AtomicBoolean isCommitting)
-            implements Synchronization {
-        Ending(CacheTransaction changes, long beganNanos) {
-            this(changes, beganNanos, new AtomicBoolean());
+    private static final class Ending extends Joined implements Synchronization {
+        Ending(CacheTransaction changes, @Nullable Long reportedNanos) {
+            super(changes, reportedNanos);
+        }
+    }
+
+    /**
+     * The changes of one JTA transaction, with the methods of a {@link Synchronization}. Only its subclasses implement that interface, because
+     * an adapter can see the API of JTA where the client cannot.
+     */
+    public static class Joined {
+        public final CacheTransaction changes;
+
+        /** The earliest {@link System#nanoTime} at which the transaction can have begun. */
+        public final long beganNanos;
+
+        final boolean isReported;
+
+        /** Whether the changes are announced. */
+        public volatile boolean isCommitting;
+
+        /** @param reportedNanos null to estimate the start */
+        protected Joined(CacheTransaction changes, @Nullable Long reportedNanos) {
+            this.changes = changes;
+            this.isReported = reportedNanos != null;
+            this.beganNanos = reportedNanos == null ? DataAge.ofUnseenStart() : reportedNanos;
         }
 
         /** A failure rolls the transaction back. */
-        @Override
         public void beforeCompletion() {
             changes.beforeCommit();
-            ChangedCaches.whenCommittable(changes).toCompletableFuture().join();
-            isCommitting.set(true);
+            FailurePolicy.join(ChangedCaches.whenCommittable(changes));
+            isCommitting = true;
         }
 
-        @Override
         public void afterCompletion(int status) {
             var outcome = switch (status) {
                 case Status.STATUS_COMMITTED -> Outcome.COMMITTED;
                 // The answer to a commit in one phase can get lost.
-                case Status.STATUS_ROLLEDBACK -> isCommitting.get() ? Outcome.UNKNOWN : Outcome.ROLLED_BACK;
+                case Status.STATUS_ROLLEDBACK -> isCommitting ? Outcome.UNKNOWN : Outcome.ROLLED_BACK;
                 default -> Outcome.UNKNOWN;
             };
             changes.end(outcome, CompletableFuture::join).toCompletableFuture().join();

@@ -2,20 +2,51 @@ package io.concord.cache.adapter;
 
 import io.concord.cache.backend.Stages;
 import io.concord.jcache.api.CallContext;
+import io.concord.jcache.api.DataAge;
 import io.concord.jcache.api.Outage;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** One put by the application, after {@link DirectCalls} has decided what it means. Immutable. */
+/**
+ * A put that has begun, and gets its value later. This class decides how old that value is: if the key has changed since, the put only
+ * evicts the key. An adapter says which kind of put it has.
+ *
+ * <table>
+ *   <caption>The age of a value</caption>
+ *   <tr><th>put <th>its value dates from
+ *   <tr><td>after a miss <td>the miss, or the older start of its transaction or session
+ *   <tr><td>of an annotation <td>the start of its method, or the older start of its transaction or session, even an estimated one
+ *   <tr><td>direct, in a transaction <td>the start of the transaction if that was reported, and otherwise the call
+ *   <tr><td>direct, without a transaction <td>the write, so it replaces any value
+ * </table>
+ *
+ * <p>Immutable.
+ */
 public final class PendingPut {
-    private final @Nullable LocalEntries entries;
-    private final CallContext call;
+    private static final CallContext NO_TRANSACTION = new CallContext() {};
+
+    /** The put of an annotation whose method has not begun. It has no age. */
+    public static final PendingPut UNDATED = new PendingPut(new Origin(null, NO_TRANSACTION, false));
+
+    private final Origin origin;
     private final Kind kind;
-    private final OptionalLong stamp;
+
+    /** Null for a value without an age. */
+    private final @Nullable ToLongFunction<EngineCache> stamp;
+
     private final Runnable afterEnd;
+
+    /**
+     * @param entries null unless the put is a direct one of a local value
+     * @param call the same on any thread
+     */
+    private record Origin(@Nullable LocalEntries entries, CallContext call, boolean isDirect) {}
 
     private enum Kind {
         /** The put replaces the values of all instances. */
@@ -28,21 +59,12 @@ public final class PendingPut {
         LOAD
     }
 
-    /**
-     * @param entries null for shared values
-     * @param call the same on any thread
-     */
-    private PendingPut(@Nullable LocalEntries entries, CallContext call) {
-        this.entries = entries;
-        this.call = call;
-        this.kind = Kind.CHANGE;
-        this.stamp = OptionalLong.empty();
-        this.afterEnd = () -> {};
+    private PendingPut(Origin origin) {
+        this(origin, Kind.CHANGE, null, () -> {});
     }
 
-    private PendingPut(PendingPut put, Kind kind, OptionalLong stamp, Runnable afterEnd) {
-        this.entries = put.entries;
-        this.call = put.call;
+    private PendingPut(Origin origin, Kind kind, @Nullable ToLongFunction<EngineCache> stamp, Runnable afterEnd) {
+        this.origin = origin;
         this.kind = kind;
         this.stamp = stamp;
         this.afterEnd = afterEnd;
@@ -50,35 +72,99 @@ public final class PendingPut {
 
     /** Begins a put that the application makes itself, in the transaction of this thread. */
     static PendingPut direct(EngineCache cache, FailurePolicy policy) {
-        return new PendingPut(cache.localEntries(), new CallContext.Fixed(policy, policy.transaction()));
+        return new PendingPut(
+                new Origin(cache.localEntries(), new CallContext.Fixed(policy, policy.transaction()), true));
+    }
+
+    /**
+     * Begins the puts of an annotation, just before its method runs. It does not block.
+     *
+     * @param call the same on any thread
+     */
+    public static PendingPut ofMethod(CallContext call) {
+        long beganNanos = System.nanoTime();
+        return UNDATED.with(
+                Kind.CHANGE,
+                view -> view.stampAt(
+                        DataAge.older(beganNanos, call.oldestData()).orElseThrow()));
+    }
+
+    /** Like {@link #ofMethod(CallContext)}, on a thread that may wait for the cluster. */
+    public static PendingPut ofMethod(CallContext call, EngineCache cache, FailurePolicy policy) {
+        if (call.oldestData().isEmpty()) {
+            policy.awaitRecentStamp(cache);
+        }
+        return ofMethod(call);
+    }
+
+    /** Call it before a series of direct puts. Returns the stamp for {@link #inTransaction(OptionalLong)}. */
+    static OptionalLong beginDirect(EngineCache cache, FailurePolicy policy) {
+        policy.watchDirectPut(cache, false);
+        return cache.putsActAtOnce(true) ? OptionalLong.empty() : stampOfTransaction(cache, policy);
+    }
+
+    /** An estimated start would turn too many direct puts into evictions, so they then count from their call. */
+    private static OptionalLong stampOfTransaction(EngineCache cache, FailurePolicy policy) {
+        var transaction = policy.transaction();
+        if (transaction == null || !transaction.isolates()) {
+            return OptionalLong.empty();
+        }
+        if (policy instanceof ReportedStart start && start.hasReportedStart()) {
+            return OptionalLong.of(cache.stampAt(policy.oldestData().orElseThrow()));
+        }
+        policy.awaitRecentStamp(cache);
+        return OptionalLong.of(cache.stamp());
+    }
+
+    private PendingPut with(Kind otherKind, @Nullable ToLongFunction<EngineCache> otherStamp) {
+        return new PendingPut(origin, otherKind, otherStamp, afterEnd);
     }
 
     /** Returns a put whose value was read after this stamp. If the key has changed since, the put only evicts it. */
     public PendingPut afterMiss(long missStamp) {
-        return new PendingPut(this, Kind.CHANGE_OR_LOAD, OptionalLong.of(missStamp), afterEnd);
+        return with(Kind.CHANGE_OR_LOAD, view -> missStamp);
     }
 
     /** Returns a change whose data is as old as its transaction, which has this stamp. It has no effect after a miss. */
     public PendingPut inTransaction(OptionalLong transactionStamp) {
-        return followsMiss() ? this : new PendingPut(this, kind, transactionStamp, afterEnd);
+        return followsMiss() || transactionStamp.isEmpty() ? this : with(kind, view -> transactionStamp.getAsLong());
+    }
+
+    /** Dates a single direct put by the transaction of this thread. */
+    public PendingPut inTransaction(EngineCache cache, FailurePolicy policy) {
+        return followsMiss() || cache.putsActAtOnce(origin.isDirect())
+                ? this
+                : inTransaction(stampOfTransaction(cache, policy));
+    }
+
+    /**
+     * For a direct put whose value may be a copy. With {@code evictable=false}, such a put keeps its age and its transaction, like the put of
+     * an annotation.
+     *
+     * @param isCopy is asked only if the answer matters
+     */
+    public PendingPut asCopyIf(EngineCache cache, BooleanSupplier isCopy) {
+        return cache.putsActAtOnce(true) && !cache.putsActAtOnce(false) && isCopy.getAsBoolean()
+                ? new PendingPut(new Origin(origin.entries(), origin.call(), false), kind, stamp, afterEnd)
+                : this;
     }
 
     /** For a put after a miss that is certainly a load. */
     public PendingPut asLoad() {
-        return new PendingPut(this, Kind.LOAD, stamp, afterEnd);
+        return with(Kind.LOAD, stamp);
     }
 
     /** For a put after a miss that can be a change, even with {@code put-after-miss=load}. */
     public PendingPut asChange() {
-        return afterMiss(stamp.orElseThrow());
+        return with(Kind.CHANGE_OR_LOAD, stamp);
     }
 
     PendingPut ofReader() {
-        return new PendingPut(this, Kind.OF_READER, stamp, afterEnd);
+        return with(Kind.OF_READER, stamp);
     }
 
     PendingPut thenRun(Runnable action) {
-        return new PendingPut(this, kind, stamp, action);
+        return new PendingPut(origin, kind, stamp, action);
     }
 
     public boolean followsMiss() {
@@ -90,11 +176,13 @@ public final class PendingPut {
     }
 
     /** Stores the value through a view of the cache. */
-    public CompletionStage<?> start(EngineCache view, Object key, Object value) {
+    public CompletionStage<?> start(EngineCache cache, Object key, Object value) {
         if (isLoad()) {
-            return view.fill(key, value, stamp.orElseThrow());
+            return cache.fill(key, value, stampIn(cache));
         }
-        var transaction = kind == Kind.OF_READER ? null : call.transaction();
+        var view = origin.isDirect() ? cache.forDirectPuts() : cache;
+        var entries = origin.entries();
+        var transaction = kind == Kind.OF_READER ? null : origin.call().transaction();
         if (transaction != null && transaction.defers() && !transaction.isEnding()) {
             if (followsMiss() && entries != null) {
                 transaction.atEnd(this, outcome -> Stages.DONE.thenRun(afterEnd));
@@ -106,18 +194,37 @@ public final class PendingPut {
         return started;
     }
 
+    /**
+     * Ends a put whose value its adapter cannot store. A change removes the old value. The caller gets the reason only with {@code preset=shared}.
+     *
+     * @param key null if the key is lost, too
+     */
+    public CompletionStage<?> refuse(
+            EngineCache view, FailurePolicy policy, @Nullable Object key, RuntimeException reason) {
+        var evicted = key == null || isLoad() ? Stages.DONE : view.evictRefused(key);
+        if (view.hasSharedPreset() && !isLoad()) {
+            return evicted.thenCompose(done -> CompletableFuture.failedFuture(reason));
+        }
+        policy.notStored(reason);
+        return evicted;
+    }
+
+    private long stampIn(EngineCache view) {
+        return Objects.requireNonNull(stamp).applyAsLong(view);
+    }
+
     private CompletionStage<?> change(EngineCache view, Object key, Object value) {
         if (kind == Kind.OF_READER) {
             // The engine resends the put as an eviction.
-            return view.in(new CallContext.Fixed(call, null))
-                    .fillOrEvict(key, value, stamp.orElseThrow())
+            return view.in(new CallContext.Fixed(origin.call(), null))
+                    .fillOrEvict(key, value, stampIn(view))
                     .thenApply(done -> true)
                     .exceptionallyCompose(failure ->
                             Outage.isTemporary(failure) ? Stages.DONE : CompletableFuture.failedFuture(failure));
         }
         if (followsMiss()) {
-            return view.fillOrEvict(key, value, stamp.orElseThrow());
+            return view.fillOrEvict(key, value, stampIn(view));
         }
-        return stamp.isPresent() ? view.put(key, value, Set.of(), stamp.getAsLong()) : view.put(key, value, Set.of());
+        return stamp == null ? view.put(key, value, Set.of()) : view.put(key, value, Set.of(), stampIn(view));
     }
 }

@@ -3,7 +3,12 @@ package io.concord.cache.adapter;
 import static java.util.Objects.requireNonNull;
 
 import io.concord.cache.backend.Stages;
+import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CallContext;
+import io.concord.jcache.api.ConcordCache;
+import io.concord.jcache.api.Outage;
+import java.lang.reflect.Type;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -11,19 +16,69 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
-/** A {@link DirectCache} whose policy knows the transaction of each thread, if there are any. The client and CDI use it. */
-public final class PlainDirectCache implements DirectCache {
-    private final FailurePolicy policy;
+/**
+ * One cache for a framework in which each call belongs to the transaction of its thread, if there is one. The client, CDI and Quarkus use it.
+ * It is the cache's policy, and the context of its direct calls. Thread-safe.
+ */
+public class PlainDirectCache extends FailurePolicy implements DirectCache, ReportedStart {
+    private final CallContext thread;
+    private final EngineCache refreshing;
     private final EngineCache results;
     private final DirectCalls calls;
 
-    /** @param results the cache that was opened with this policy */
-    public PlainDirectCache(FailurePolicy policy, EngineCache results) {
-        this.policy = policy;
-        this.results = results.withoutRefreshes();
-        this.calls = new DirectCalls(results, policy);
+    /** @param thread answers for the calling thread */
+    // Justification: the engine asks a new policy only for its settings.
+    @SuppressWarnings("this-escape")
+    public PlainDirectCache(ConcordCache<?, ?> cache, Outage outage, Options options, CallContext thread) {
+        super(cache.getName(), cache.resultMode(Optional.empty(), Optional.empty()), outage, options);
+        this.thread = thread;
+        this.refreshing = EngineCache.of(cache.results(this));
+        this.results = refreshing.withoutRefreshes();
+        this.calls = new DirectCalls(refreshing, this);
+    }
+
+    @Override
+    public @Nullable CacheTransaction transaction() {
+        return thread.transaction();
+    }
+
+    @Override
+    public OptionalLong oldestData() {
+        return thread.oldestData();
+    }
+
+    @Override
+    public boolean hasReportedStart() {
+        return thread instanceof ReportedStart start && start.hasReportedStart();
+    }
+
+    /** Returns the view for a cached method. It looks for the thread's transaction only if the engine asks, because a hit needs none. */
+    public EngineCache viewFor(Type resultType) {
+        return refreshing.in(new Read(thread, resultType));
+    }
+
+    private record Read(CallContext thread, Type resultType) implements CallContext, DatabaseSession.Source {
+        @Override
+        public @Nullable CacheTransaction transaction() {
+            return thread.transaction();
+        }
+
+        @Override
+        public OptionalLong oldestData() {
+            return thread.oldestData();
+        }
+
+        @Override
+        public @Nullable DatabaseSession session() {
+            return DatabaseSession.Source.of(thread).session();
+        }
+
+        @Override
+        public boolean isLoading() {
+            return LoadingThreads.isActive();
+        }
     }
 
     @Override
@@ -37,8 +92,8 @@ public final class PlainDirectCache implements DirectCache {
     }
 
     @Override
-    public CallContext context() {
-        return policy;
+    public FailurePolicy context() {
+        return this;
     }
 
     @Override
@@ -47,23 +102,8 @@ public final class PlainDirectCache implements DirectCache {
     }
 
     @Override
-    public <T> Loaded<T> load(Supplier<T> loader) {
-        return new Loaded<>(requireNonNull(LoadingThreads.during(loader::get)), UnaryOperator.identity());
-    }
-
-    /** The start of a transaction may be only an estimate, so a put counts from its call. */
-    @Override
-    public OptionalLong beginPuts() {
-        if (policy.transaction() == null) {
-            return OptionalLong.empty();
-        }
-        results.refreshStamp().toCompletableFuture().join();
-        return OptionalLong.of(results.stamp());
-    }
-
-    @Override
     public void change(Function<EngineCache, CompletionStage<?>> changes) {
-        policy.await(startChange(policy, changes));
+        await(startChange(this, changes));
     }
 
     /**
@@ -71,7 +111,7 @@ public final class PlainDirectCache implements DirectCache {
      * continue. In a transaction that is at once, because its end sends the changes and waits.
      */
     public CompletionStage<?> changeAsync(CallContext call, Function<EngineCache, CompletionStage<?>> changes) {
-        return policy.awaited(startChange(call, changes), false);
+        return awaited(startChange(call, changes), false);
     }
 
     private CompletionStage<?> startChange(CallContext call, Function<EngineCache, CompletionStage<?>> changes) {
@@ -85,7 +125,7 @@ public final class PlainDirectCache implements DirectCache {
             if (isStarting.get()) {
                 sentNow.set(sent);
             } else {
-                policy.await(sent);
+                await(sent);
             }
         });
         isStarting.set(false);
@@ -94,6 +134,6 @@ public final class PlainDirectCache implements DirectCache {
 
     /** See {@link FailurePolicy#flush}. */
     public CompletableFuture<?> flush() {
-        return policy.flush(results);
+        return flush(results);
     }
 }

@@ -6,7 +6,6 @@ import io.concord.cache.backend.Backend.Held;
 import io.concord.cache.backend.Backend.LoadOwner;
 import io.concord.cache.backend.Backend.ReadResult;
 import io.concord.cache.backend.Caller;
-import io.concord.cache.backend.Retention;
 import io.concord.cache.backend.Scope;
 import io.concord.cache.cluster.CacheEntries;
 import io.concord.cache.cluster.ClusterBackend;
@@ -85,7 +84,7 @@ public record SharedSlot(
 
     @Override
     public CompletionStage<ReadResult> readPut() {
-        if (cluster.retention() != Retention.PUTS) {
+        if (!cluster.retention().sparesPuts()) {
             return EntrySlot.super.readPut();
         }
         return lenient()
@@ -247,7 +246,8 @@ public record SharedSlot(
                 return cluster.requests()
                         .evict(name, content.tags(), Math.max(0, since))
                         .thenApply(evicted -> {
-                            isUnchecked = evicted.stamp() == 0 || cluster.retention() != Retention.NONE;
+                            isUnchecked =
+                                    evicted.stamp() == 0 || !cluster.retention().evictsInDoubt();
                             if (isUnchecked) {
                                 return ANY_TIME;
                             }

@@ -4,7 +4,6 @@ import io.concord.cache.backend.Backend.EntrySlot;
 import io.concord.cache.backend.Backend.FillResult;
 import io.concord.cache.backend.Caller;
 import io.concord.cache.backend.OwnWrites;
-import io.concord.cache.backend.Retention;
 import io.concord.cache.backend.Scope;
 import io.concord.cache.backend.ValueStore;
 import io.concord.cache.cluster.ClusterBackend;
@@ -102,7 +101,7 @@ public final class SharedValues implements ValueStore {
 
         return slot.read()
                 .thenCompose(read -> read.value() == null
-                        ? putIfAbsent(slot, value, tags, cluster.retention() == Retention.PUTS)
+                        ? putIfAbsent(slot, value, tags, cluster.retention().sparesPuts())
                         : CompletableFuture.completedFuture(new FillResult(false, read.value())))
                 .exceptionallyCompose(failure -> failure.getCause() instanceof UndecodableException cause
                                 && writes.policy().isMiss(cause)

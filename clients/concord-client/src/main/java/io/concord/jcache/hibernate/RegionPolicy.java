@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** The policy of one region. Only an outage with {@code on-unavailable=fail} or {@code rollback} reaches the application. */
 final class RegionPolicy extends FailurePolicy {
     private static final System.Logger LOG = System.getLogger(RegionPolicy.class.getName());
-    private static final Options OPTIONS = new Options("Hibernate's region", Tolerance.ALL, true, null);
+    private static final Options OPTIONS = new Options(LOG.getName(), "Hibernate's region", Tolerance.ALL, true, null);
 
     private final String name;
     private final Set<String> logged = ConcurrentHashMap.newKeySet();

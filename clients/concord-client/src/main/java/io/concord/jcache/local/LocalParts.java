@@ -4,6 +4,7 @@ import io.concord.cache.CacheEngine;
 import io.concord.cache.adapter.DirectCalls;
 import io.concord.cache.adapter.EngineCache;
 import io.concord.cache.adapter.FailurePolicy;
+import io.concord.cache.adapter.FailurePolicy.Options;
 import io.concord.cache.cluster.NearReads;
 import io.concord.cache.local.MapAccess;
 import io.concord.cache.setup.ExpiryRules;
@@ -48,7 +49,7 @@ public final class LocalParts<K, V> {
                 settings.name(),
                 settings.mode(Optional.of(Values.LOCAL), Optional.empty()),
                 outage,
-                FailurePolicy.Options.usual(null));
+                Options.usual(Options.LOGGER_OF_CLIENT, null));
         var setup = settings.ofLocalValues();
         var plain = JCacheIntegration.of(wiring.withoutIntegration(), background.where());
         boolean isStandard = wiring.expiry().isFixed();

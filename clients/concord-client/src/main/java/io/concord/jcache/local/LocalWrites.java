@@ -235,9 +235,9 @@ public record LocalWrites<K, V>(LocalParts<K, V> cache) {
         if (setExpiry == null) {
             return new Started<>(isUpdate, put.isLoad() ? Stages.DONE : evict(key));
         }
-        // With evictable=false, the view for direct puts would ignore the stamp.
-        var view = cache.results.keepsEntries() ? cache.results : cache.results.forDirectPuts();
-        var write = put.start(view, key, value).toCompletableFuture();
+        var write = put.asCopyIf(cache.results, () -> true)
+                .start(cache.results, key, value)
+                .toCompletableFuture();
         boolean isDone = write.isDone();
         setExpiry.run();
         // Without a lease, or through the Raft log, the engine stores the value only at the end.

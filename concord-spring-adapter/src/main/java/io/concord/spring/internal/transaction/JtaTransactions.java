@@ -1,9 +1,8 @@
 package io.concord.spring.internal.transaction;
 
+import io.concord.cache.adapter.JtaTransactions.Joined;
 import io.concord.cache.adapter.Suspensions;
 import io.concord.jcache.api.CacheTransaction;
-import io.concord.jcache.api.CacheTransaction.Outcome;
-import io.concord.jcache.api.DataAge;
 import jakarta.transaction.RollbackException;
 import jakarta.transaction.Status;
 import jakarta.transaction.Synchronization;
@@ -12,26 +11,19 @@ import java.lang.System.Logger.Level;
 import java.lang.ref.WeakReference;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.jta.JtaTransactionManager;
 
-/** Ends a {@link CacheTransaction} with a JTA transaction that Spring has not begun. Loaded only if spring-tx and JTA are present. */
-final class JtaTransactions implements Synchronization {
+/** Joins a JTA transaction that Spring has not begun, and sends its changes of caches when it ends. Loaded only if spring-tx and JTA are present. */
+final class JtaTransactions extends Joined implements Synchronization {
     /** Applications configure the logger by this name. */
     private static final System.Logger LOG = System.getLogger("io.concord.spring.JtaTransactions");
 
     // Justification: static, because a transaction belongs to its thread, whatever context the cache belongs to.
     private static final List<WeakReference<JtaTransactionManager>> MANAGERS = new CopyOnWriteArrayList<>();
     private static final Map<Object, JtaTransactions> JOINED = new ConcurrentHashMap<>();
-
-    final CacheTransaction changes = CacheTransaction.collecting(null);
-    final long beganNanos = DataAge.ofUnseenStart();
-
-    /** Whether the changes are announced. */
-    volatile boolean isCommitting;
 
     private final Object key;
     private volatile boolean ended;
@@ -41,6 +33,7 @@ final class JtaTransactions implements Synchronization {
     }
 
     private JtaTransactions(Object key) {
+        super(CacheTransaction.collecting(null), null);
         this.key = key;
     }
 
@@ -141,24 +134,13 @@ final class JtaTransactions implements Synchronization {
     @Override
     public void beforeCompletion() {
         ObservedWait.beforeCommit(changes).run(changes::beforeCommit);
-        CommitListeners.announce(changes);
-        isCommitting = true;
+        super.beforeCompletion();
     }
 
     @Override
     public void afterCompletion(int status) {
         ended = true;
         JOINED.remove(key);
-        var outcome = switch (status) {
-            case Status.STATUS_COMMITTED -> Outcome.COMMITTED;
-            // The answer to a commit in one phase can get lost.
-            case Status.STATUS_ROLLEDBACK -> isCommitting ? Outcome.UNKNOWN : Outcome.ROLLED_BACK;
-            default -> Outcome.UNKNOWN;
-        };
-        ObservedWait.of(changes)
-                .run(() -> changes.end(outcome, CompletableFuture::join)
-                        .toCompletableFuture()
-                        .join());
-        DataAge.noteEnd();
+        ObservedWait.of(changes).run(() -> super.afterCompletion(status));
     }
 }

@@ -110,7 +110,7 @@ public class Caches implements DirectCache.Source {
         var cache = EngineManager.of(manager).openLocal(name, settings);
         // An earlier view lacks the settings of the builder.
         ofMethods.remove(cache);
-        return open(cache, weigher).direct();
+        return open(cache, weigher);
     }
 
     private MethodCache open(ConcordCache<Object, Object> concord, @Nullable ToLongBiFunction<Object, Object> weigher) {

@@ -1,8 +1,7 @@
 package io.concord.cdi.internal;
 
-import io.concord.cache.adapter.DirectCache;
 import io.concord.cache.adapter.EngineCache;
-import io.concord.cache.adapter.FailurePolicy;
+import io.concord.cache.adapter.PendingPut;
 import io.concord.cache.adapter.PlainDirectCache;
 import io.concord.cache.adapter.Refresh;
 import io.concord.jcache.api.CacheTransaction;
@@ -11,63 +10,27 @@ import io.concord.jcache.api.ConcordCache;
 import io.concord.jcache.api.Outage;
 import java.lang.reflect.Type;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToLongBiFunction;
 import javax.cache.CacheException;
 import org.jspecify.annotations.Nullable;
 
-/** One cache as annotated methods use it. It is also the context of direct calls, which use the transaction of their thread. */
-final class MethodCache extends FailurePolicy {
-    private final CallContext transactions;
-    private final EngineCache results;
+/** One cache as annotated methods use it. */
+final class MethodCache extends PlainDirectCache {
+    private final EngineCache results = engine();
 
     MethodCache(
             ConcordCache<Object, Object> cache,
             CallContext transactions,
             Outage outage,
             @Nullable ToLongBiFunction<Object, Object> weigher) {
-        super(cache.getName(), cache.resultMode(Optional.empty(), Optional.empty()), outage, Options.usual(weigher));
-        this.transactions = transactions;
-        this.results = EngineCache.of(cache.results(this));
-    }
-
-    @Override
-    public @Nullable CacheTransaction transaction() {
-        return transactions.transaction();
-    }
-
-    @Override
-    public OptionalLong oldestData() {
-        return transactions.oldestData();
-    }
-
-    /** A call that looks for its transaction only if the engine asks, because a hit needs none. */
-    private record Read(MethodCache thread, Type resultType) implements CallContext {
-        @Override
-        public @Nullable CacheTransaction transaction() {
-            return thread.transaction();
-        }
-
-        @Override
-        public OptionalLong oldestData() {
-            return thread.oldestData();
-        }
-
-        @Override
-        public boolean isLoading() {
-            return thread.isLoading();
-        }
+        super(cache, outage, Options.usual(MethodCache.class.getName(), weigher), transactions);
     }
 
     /** Returns the context of a call in this thread's transaction. Any thread can use it. */
-    private CallContext.Fixed context(Type type) {
-        return new CallContext.Fixed(new Read(this, type), transaction());
+    private CallContext context(Type type) {
+        return new CallContext.Fixed(transaction(), oldestData(), type, isLoading(), false);
     }
 
     /** The result of a read, which can store the value that is loaded afterwards. */
@@ -82,14 +45,13 @@ final class MethodCache extends FailurePolicy {
         private final CallContext load;
 
         private Lookup(Object key, Type type, boolean skipGet) {
-            var read = new Read(MethodCache.this, type);
-            var own = results.in(read);
+            var own = viewFor(type);
             var found = own.get(key);
             this.refresh = found == null || skipGet || found instanceof Exception ? null : own.claimRefresh(key);
             this.value = refresh == null ? found : null;
             this.stamp = results.stamp();
             this.missedNanos = value == null ? System.nanoTime() : 0;
-            this.load = value == null || skipGet ? context(type) : read;
+            this.load = value == null || skipGet ? context(type) : MethodCache.this;
             this.keyAtCall = value == null || skipGet ? results.snapshotKey(key) : () -> key;
         }
 
@@ -123,8 +85,7 @@ final class MethodCache extends FailurePolicy {
         void replace(@Nullable Object loaded) {
             var key = keyAtCall.get();
             if (key != null) {
-                var changes = new Changes(load, new CacheTransaction(), true);
-                changes.store(key, loaded, present -> changes.own.fillOrEvict(key, present, stamp));
+                new Changes(load, new CacheTransaction(), true, PendingPut.UNDATED.afterMiss(stamp)).put(key, loaded);
             }
         }
     }
@@ -151,11 +112,7 @@ final class MethodCache extends FailurePolicy {
      */
     Changes begin(CacheTransaction ofCall, boolean atOnce, boolean puts) {
         var call = context(Object.class);
-        // The start of a JTA transaction is only an estimate, so a put counts from its call.
-        if (puts && !results.hasSharedPreset()) {
-            results.refreshStamp().toCompletableFuture().join();
-        }
-        return new Changes(call, ofCall, atOnce);
+        return new Changes(call, ofCall, atOnce, puts ? PendingPut.ofMethod(call, results, this) : PendingPut.UNDATED);
     }
 
     /** The changes of one call. They belong to its transaction, also if its result completes on another thread. */
@@ -163,12 +120,13 @@ final class MethodCache extends FailurePolicy {
         private final EngineCache own;
         private final CacheTransaction batch;
         private final boolean atOnce;
-        private final long stamp = results.stamp();
+        private final PendingPut put;
 
-        private Changes(CallContext call, CacheTransaction ofCall, boolean atOnce) {
+        private Changes(CallContext call, CacheTransaction ofCall, boolean atOnce, PendingPut put) {
             this.batch = Objects.requireNonNullElse(call.transaction(), ofCall);
             this.own = results.in(new CallContext.Fixed(call, batch));
             this.atOnce = atOnce;
+            this.put = put;
         }
 
         /** Returns a later put of the key and the value as they are now. Without a value, it is an eviction. */
@@ -183,10 +141,6 @@ final class MethodCache extends FailurePolicy {
             };
         }
 
-        void put(Object key, @Nullable Object value) {
-            store(key, value, present -> own.put(key, present, Set.of(), stamp));
-        }
-
         void evict(Object key) {
             batch.write(atOnce, () -> own.evict(key), MethodCache.this::await);
         }
@@ -195,25 +149,16 @@ final class MethodCache extends FailurePolicy {
             batch.write(atOnce, own::clear, MethodCache.this::await);
         }
 
-        private void store(Object key, @Nullable Object value, Function<Object, CompletionStage<?>> store) {
+        void put(Object key, @Nullable Object value) {
             if (value == null || !isReusable(value)) {
                 evict(key);
                 return;
             }
             batch.write(
                     atOnce,
-                    () -> CompletableFuture.completedFuture(value).thenCompose(store::apply),
+                    () -> CompletableFuture.completedFuture(value).thenCompose(known -> put.start(own, key, known)),
                     stored -> await(tolerating(own, stored, RuntimeException.class)));
         }
-    }
-
-    /** Returns the calls of a cache that the application has built. */
-    DirectCache direct() {
-        return new PlainDirectCache(this, results);
-    }
-
-    CompletableFuture<?> flush() {
-        return flush(results);
     }
 
     /** The metric of Jakarta EE also counts the calls whose key could not be stored. */

@@ -22,6 +22,8 @@ final class Shops implements AutoCloseable {
 
     enum Link {
         HEALTHY,
+        /** The instance reaches the store, and keeps its values there. */
+        SHARING,
         /** The instance has {@code on-unavailable=rollback}, and reaches the store. */
         STRICT,
         /** The instance has {@code on-unavailable=rollback}, and reaches no store. */
@@ -32,7 +34,9 @@ final class Shops implements AutoCloseable {
         var settings = new Properties();
         settings.put("concord.client.preset", "local");
         settings.put("concord.client.endpoints", link == Link.CUT_OFF ? refusingEndpoint() : store.address());
-        if (link != Link.HEALTHY) {
+        if (link == Link.SHARING) {
+            settings.put("concord.client.values", "shared");
+        } else if (link != Link.HEALTHY) {
             settings.put("concord.client.on-unavailable", "rollback");
         }
         if (link == Link.CUT_OFF) {

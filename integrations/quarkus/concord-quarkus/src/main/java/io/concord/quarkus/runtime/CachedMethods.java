@@ -118,7 +118,7 @@ public class CachedMethods extends CacheInterceptor {
             EngineManager.of(concord.entries.getCacheManager())
                     .declareTypes(() -> Stream.concat(Stream.of(result), Stream.of(method.getGenericParameterTypes()))
                             .toList());
-            var view = concord.viewFor(result);
+            var view = concord.direct.viewFor(result);
             return new Reading(
                     annotation,
                     cache,

@@ -113,7 +113,7 @@ public final class Caches implements AutoCloseable {
 
     @Override
     public void close() {
-        open.stream().map(cache -> cache.policy.flush(cache.engine)).toList().forEach(CompletableFuture::join);
+        open.stream().map(cache -> cache.direct.flush()).toList().forEach(CompletableFuture::join);
         manager.close();
     }
 }

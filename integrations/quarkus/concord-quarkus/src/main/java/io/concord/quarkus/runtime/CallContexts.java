@@ -2,6 +2,7 @@ package io.concord.quarkus.runtime;
 
 import io.concord.cache.adapter.DatabaseSession;
 import io.concord.cache.adapter.JtaTransactions;
+import io.concord.cache.adapter.ReportedStart;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CallContext;
 import io.quarkus.arc.Arc;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds the transaction or session of the calling thread. */
 @Singleton
-public class CallContexts implements CallContext, DatabaseSession.Source {
+public class CallContexts implements CallContext, DatabaseSession.Source, ReportedStart {
     private final @Nullable TransactionSynchronizationRegistry registry;
     private final JtaTransactions transactions;
     private final RequestSession request;
@@ -46,6 +47,11 @@ public class CallContexts implements CallContext, DatabaseSession.Source {
     @Override
     public @Nullable DatabaseSession session() {
         return usesRequestSession() ? request.ifOpened() : null;
+    }
+
+    @Override
+    public boolean hasReportedStart() {
+        return transactions.hasReportedStart();
     }
 
     private boolean usesRequestSession() {

@@ -1,13 +1,14 @@
 package io.concord.quarkus.runtime;
 
+import io.concord.cache.adapter.PendingPut;
 import io.concord.cache.backend.Stages;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CacheTransaction.Outcome;
+import io.concord.jcache.api.CallContext;
 import io.quarkus.cache.Cache;
 import io.smallrye.mutiny.Uni;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -50,13 +51,16 @@ final class EvictingCall {
 
     /** Runs a method, and stores its result unless the key has another change meanwhile. */
     Uni<Object> put(QuarkusCache cache, Object key, Uni<Object> method) {
-        long stamp = cache.stampOfTransaction().orElseGet(cache.engine::stamp);
+        // The age of the request's session would refuse each put of a key that a long job has changed.
+        var transaction = cache.direct.transaction();
+        var put = PendingPut.ofMethod(
+                transaction == null ? new CallContext() {} : new CallContext.Fixed(cache.direct, transaction));
         return method.call(result -> new Subscriber()
                 .afterWrite(cache.change(
                         transactions.get(0),
-                        view -> cache.policy.tolerating(
+                        view -> cache.direct.tolerating(
                                 view,
-                                view.put(Keys.toEngine(key), QuarkusCache.toEngine(result), Set.of(), stamp),
+                                put.start(view, Keys.toEngine(key), QuarkusCache.toEngine(result)),
                                 RuntimeException.class))));
     }
 

@@ -23,9 +23,9 @@ record Meters(MetricsFactory factory, QuarkusCache cache) {
         meter("cache.removals").buildCounter(calls::getCacheRemovals);
         meter("cache.local.hits").buildCounter(local::localHits);
         meter("cache.stale.hits").buildCounter(local::staleHits);
-        meter("cache.unstored.results").buildCounter(cache.policy::unstoredResults);
+        meter("cache.unstored.results").buildCounter(cache.direct::unstoredResults);
         meter("cache.unsent.evictions").buildGauge(cache.entries::unsentEvictions);
-        meter("cache.offline").buildGauge(() -> cache.policy.isOffline() ? 1 : 0);
+        meter("cache.offline").buildGauge(() -> cache.direct.isOffline() ? 1 : 0);
         meter("cache.token.remaining")
                 .buildGauge(
                         () -> manager.tokenTimeLeft().map(Duration::toSeconds).orElse(Long.MAX_VALUE));

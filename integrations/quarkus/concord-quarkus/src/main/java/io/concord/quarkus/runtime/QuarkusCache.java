@@ -1,9 +1,8 @@
 package io.concord.quarkus.runtime;
 
-import io.concord.cache.adapter.DatabaseSession;
 import io.concord.cache.adapter.EngineCache;
 import io.concord.cache.adapter.EngineManager;
-import io.concord.cache.adapter.FailurePolicy;
+import io.concord.cache.adapter.FailurePolicy.Options;
 import io.concord.cache.adapter.LoadingThreads;
 import io.concord.cache.adapter.PendingPut;
 import io.concord.cache.adapter.PlainDirectCache;
@@ -20,13 +19,10 @@ import io.quarkus.cache.runtime.AbstractCache;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.infrastructure.Infrastructure;
-import java.lang.reflect.Type;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -40,11 +36,12 @@ import org.jspecify.annotations.Nullable;
 
 /** One cache of Quarkus on Concord's engine. No method blocks an event loop. Thread-safe. */
 public final class QuarkusCache extends AbstractCache implements CaffeineCache {
+    /** Applications configure the logger by this name. */
+    private static final Options OPTIONS = Options.usual(QuarkusCache.class.getName() + "$1", null);
+
     final ConcordCache<Object, Object> entries;
-    final FailurePolicy policy;
+    final PlainDirectCache direct;
     final EngineCache engine;
-    private final CallContext thread;
-    private final PlainDirectCache direct;
 
     /** Opens a cache with settings of the client, such as {@code max-entries}. The context answers for the calling thread. */
     // Justification: unwrap takes a raw class.
@@ -54,51 +51,8 @@ public final class QuarkusCache extends AbstractCache implements CaffeineCache {
                 .createCache(name, new MutableConfiguration<>(), settings)
                 .unwrap(ConcordCache.class);
         entries.useForResults(Eviction.UNSET, true);
-        this.thread = thread;
-        this.policy =
-                new FailurePolicy(
-                        name,
-                        entries.resultMode(Optional.empty(), Optional.empty()),
-                        EngineManager.outageOf(manager),
-                        FailurePolicy.Options.usual(null)) {
-                    @Override
-                    public @Nullable CacheTransaction transaction() {
-                        return thread.transaction();
-                    }
-
-                    @Override
-                    public OptionalLong oldestData() {
-                        return thread.oldestData();
-                    }
-                };
-        this.engine = EngineCache.of(entries.results(policy));
-        this.direct = new PlainDirectCache(policy, engine);
-    }
-
-    private record Read(CallContext thread, Type resultType) implements CallContext, DatabaseSession.Source {
-        @Override
-        public @Nullable CacheTransaction transaction() {
-            return thread.transaction();
-        }
-
-        @Override
-        public OptionalLong oldestData() {
-            return thread.oldestData();
-        }
-
-        @Override
-        public @Nullable DatabaseSession session() {
-            return DatabaseSession.Source.of(thread).session();
-        }
-
-        @Override
-        public boolean isLoading() {
-            return LoadingThreads.isActive();
-        }
-    }
-
-    EngineCache viewFor(Type resultType) {
-        return engine.in(new Read(thread, resultType));
+        this.direct = new PlainDirectCache(entries, EngineManager.outageOf(manager), OPTIONS, thread);
+        this.engine = direct.engine();
     }
 
     static Object toEngine(@Nullable Object value) {
@@ -130,7 +84,7 @@ public final class QuarkusCache extends AbstractCache implements CaffeineCache {
 
     @Override
     public <K, V> Uni<V> getAsync(K key, Function<K, Uni<V>> loader) {
-        return getAsync(viewFor(Object.class), key, () -> loader.apply(key));
+        return getAsync(direct.viewFor(Object.class), key, () -> loader.apply(key));
     }
 
     <V> Uni<V> getAsync(EngineCache view, Object key, Supplier<Uni<V>> loader) {
@@ -188,7 +142,7 @@ public final class QuarkusCache extends AbstractCache implements CaffeineCache {
                 .ignoreAsUni()
                 .chain(() -> changing(view -> {
                     var now = new CacheTransaction();
-                    engine.in(new CallContext.Fixed(policy, now)).evictAtEnd(null);
+                    engine.in(new CallContext.Fixed(direct, now)).evictAtEnd(null);
                     view.evictAtEnd(null);
                     return now.end(Outcome.COMMITTED, part -> {});
                 }));
@@ -199,13 +153,13 @@ public final class QuarkusCache extends AbstractCache implements CaffeineCache {
     }
 
     private @Nullable CacheTransaction transactionOfChange() {
-        var ofDatabase = thread.transaction();
+        var ofDatabase = direct.transaction();
         return ofDatabase != null ? ofDatabase : EvictingCall.changesOfThread();
     }
 
     CompletionStage<?> change(
             @Nullable CacheTransaction transaction, Function<EngineCache, CompletionStage<?>> change) {
-        return direct.changeAsync(new CallContext.Fixed(policy, transaction), change);
+        return direct.changeAsync(new CallContext.Fixed(direct, transaction), change);
     }
 
     @Override
@@ -259,26 +213,20 @@ public final class QuarkusCache extends AbstractCache implements CaffeineCache {
     public <V> void put(Object key, CompletableFuture<V> future) {
         var plain = Keys.toEngine(key);
         var transaction = transactionOfChange();
-        var put = direct.calls().beginPut(plain).inTransaction(stampOfTransaction());
-        BiFunction<PendingPut, @Nullable V, CompletionStage<?>> store = (how, value) -> change(
-                transaction, view -> value == null ? view.evict(plain) : how.start(view.forDirectPuts(), plain, value));
+        var put = direct.calls().beginPut(plain).inTransaction(direct.beginPuts());
+        BiFunction<PendingPut, @Nullable V, CompletionStage<?>> store = (how, value) ->
+                change(transaction, view -> value == null ? view.evict(plain) : how.start(view, plain, value));
         boolean hasValue = future.isDone() && !future.isCompletedExceptionally();
         var sent = store.apply(put, hasValue ? future.join() : null);
         if (!hasValue) {
             sent.thenApply(evicted -> put.afterMiss(engine.stamp()))
-                    .thenAcceptBothAsync(future, (late, value) -> policy.atTransactionEnd(store.apply(late, value)));
+                    .thenAcceptBothAsync(future, (late, value) -> direct.atTransactionEnd(store.apply(late, value)));
         }
         if (Infrastructure.canCallerThreadBeBlocked()) {
-            policy.await(sent);
+            direct.await(sent);
         } else {
-            policy.atTransactionEnd(sent);
+            direct.atTransactionEnd(sent);
         }
-    }
-
-    OptionalLong stampOfTransaction() {
-        return thread.transaction() == null
-                ? OptionalLong.empty()
-                : OptionalLong.of(engine.stampAt(thread.oldestData().orElseThrow()));
     }
 
     @Override

@@ -1,0 +1,62 @@
+package io.concord.contract.transactions;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.concord.contract.transactions.Shop.Form;
+import io.concord.contract.transactions.Shop.Manager;
+import io.concord.contract.transactions.Shops.Link;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The value of a put can be as old as its transaction. */
+class PutsInTransactionsTest {
+    @AutoClose
+    private final Shops shops = new Shops();
+
+    static Stream<Arguments> caches() {
+        return Stream.of(Adapter.values())
+                .flatMap(adapter -> Stream.of(Link.HEALTHY, Link.SHARING).map(link -> Arguments.of(adapter, link)));
+    }
+
+    private Shop startWithPriceOf10(Adapter adapter, Link link) {
+        shops.database.insert(1);
+        var shop = shops.start(link, adapter.shop);
+        shop.change(Form.EVICTS, 1, 10);
+        assertThat(shop.price(1)).isEqualTo(10);
+        return shop;
+    }
+
+    @ParameterizedTest
+    @MethodSource("caches")
+    void a_put_does_not_undo_an_eviction_during_its_transaction(Adapter adapter, Link link) {
+        var shop = startWithPriceOf10(adapter, link);
+        var other = shops.start(link, adapter.shop);
+
+        shop.within(Manager.DATABASE, () -> {
+            int read = shop.stored(1);
+            CompletableFuture.runAsync(() -> other.change(Form.EVICTS, 1, 20)).join();
+            shop.changeCache(Form.PUTS, 1, read);
+        });
+
+        assertThat(shop.price(1)).isEqualTo(20);
+        assertThat(other.price(1)).isEqualTo(20);
+    }
+
+    /** The database keeps its price, so only the cache can return that of the put. */
+    @ParameterizedTest
+    @MethodSource("caches")
+    void each_put_without_a_race_is_stored(Adapter adapter, Link link) {
+        var shop = startWithPriceOf10(adapter, link);
+
+        for (int price = 11; price <= 13; price++) {
+            int put = price;
+            shop.within(Manager.DATABASE, () -> shop.changeCache(Form.PUTS, 1, put));
+
+            assertThat(shop.price(1)).isEqualTo(put);
+        }
+    }
+}
