@@ -193,12 +193,7 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
         calls.hit(key);
         try {
             var call = MethodCall.current();
-            var check = HitCheck.sample(methods, key, call);
-            var results = methods.in(call);
-            return (T) fromStoreValue(
-                    check == null
-                            ? results.get(key, () -> loaded(valueLoader))
-                            : verified(call, check, key, valueLoader));
+            return (T) fromStoreValue(readOrLoad(call, methods.in(call), key, valueLoader));
         } catch (LoadFailure e) {
             throw new ValueRetrievalException(key, valueLoader, e.getCause());
         }
@@ -207,13 +202,15 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
     /** Like {@link #get(Object, Callable)}, for a caller that refreshes values itself, and expects its loader's own exception. */
     Object readOrLoad(Object key, Callable<Object> loader) {
         try {
-            var check = HitCheck.sample(methods, key, null);
-            return check == null
-                    ? methods.in(null).withoutRefreshes().get(key, () -> loaded(loader))
-                    : verified(null, check, key, loader);
+            return readOrLoad(null, methods.in(null).withoutRefreshes(), key, loader);
         } catch (LoadFailure e) {
             throw Stages.unchecked(Objects.requireNonNull(e.getCause()));
         }
+    }
+
+    private Object readOrLoad(@Nullable MethodCall call, EngineCache view, Object key, Callable<?> loader) {
+        var check = HitCheck.sample(methods, key, call);
+        return check == null ? view.get(key, () -> loaded(loader)) : verified(call, check, key, loader);
     }
 
     private Object verified(@Nullable MethodCall call, HitCheck check, Object key, Callable<?> loader) {

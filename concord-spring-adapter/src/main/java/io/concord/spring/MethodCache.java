@@ -147,7 +147,8 @@ final class MethodCache extends FailurePolicy implements ObservedWait.Source, Da
         }
     }
 
-    EngineCache within(CacheTransaction transaction) {
+    /** Returns a view that ignores the transaction of the thread. */
+    EngineCache within(@Nullable CacheTransaction transaction) {
         return results.in(new CallContext.Fixed(transaction, OptionalLong.empty(), null, false, false));
     }
 

@@ -3,18 +3,15 @@ package io.concord.spring;
 import static io.concord.spring.internal.transaction.Stages.join;
 
 import io.concord.jcache.api.CacheTransaction;
-import io.concord.jcache.api.CallContext;
 import io.concord.jcache.api.LocalState;
 import io.concord.spring.internal.transaction.CommitListeners;
 import io.concord.spring.internal.transaction.DatabaseWork;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Tells all instances which tables have changed, for a {@link DatabaseFollower}. Each table is a key without a value in one local
@@ -32,7 +29,7 @@ public final class TableChanges {
         private final CacheTransaction changes = CacheTransaction.collecting(null);
 
         private Commit(Collection<String> tables) {
-            var results = cache.in(context(changes));
+            var results = cache.within(changes);
             for (var table : tables) {
                 changes.write(false, () -> results.evict(table), sent -> join(cache.awaited(sent, false)));
             }
@@ -69,10 +66,6 @@ public final class TableChanges {
         this.state = cache.results
                 .localState()
                 .orElseThrow(() -> new IllegalStateException("cache '" + CACHE + "' needs values=local"));
-    }
-
-    private static CallContext context(@Nullable CacheTransaction changes) {
-        return new CallContext.Fixed(changes, OptionalLong.empty(), null, false, false);
     }
 
     private static void joinAll(Collection<String> tables, Function<String, CompletionStage<?>> operation) {
@@ -135,8 +128,7 @@ public final class TableChanges {
 
     /** Evicts tables, and throws unless all instances have confirmed that. */
     public void evict(Collection<String> tables) {
-        var results = cache.in(context(null));
-        joinAll(tables, results::evict);
+        joinAll(tables, cache.within(null)::evict);
         join(state.applyOwnChanges());
     }
 }

@@ -28,7 +28,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.cache.interceptor.CacheErrorHandler;
 import org.springframework.cache.interceptor.SimpleCacheErrorHandler;
 
-/** Turns Spring's put, evict and clear into a load or a change of their call or transaction, and waits as the settings say. */
+/**
+ * Passes Spring's put, evict and clear to Concord, as a part of the current method call or transaction. For a put, it decides whether that
+ * stores the result after a miss, comes from {@code @CachePut}, or is a direct call. {@link PendingPut} applies the rules of each kind.
+ */
 record Writes(
         MethodCache cache,
         DirectCalls calls,
@@ -134,8 +137,7 @@ record Writes(
                         && UnwrappedAdvice.isLoad())) {
             return put.asLoad();
         }
-        cache.watchDirectPut(cache.results, delayed);
-        return put.asCopyIf(cache.results, UnwrappedAdvice::isPutOfAdvice).inTransaction(cache.results, cache);
+        return put.asCopyIf(cache.results, UnwrappedAdvice::isPutOfAdvice).inTransaction(cache.results, cache, delayed);
     }
 
     /** A method has succeeded even if its result or exception cannot be stored. */

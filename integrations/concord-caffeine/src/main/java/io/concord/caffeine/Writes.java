@@ -51,12 +51,13 @@ record Writes(OpenCache cache) {
         var all = entries.entrySet().stream()
                 .map(entry -> Map.<Object, Object>entry(entry.getKey(), entry.getValue()))
                 .toList();
-        var since = cache.framework.beginPuts();
         inParts(
                 all,
                 PUTS_PER_WAIT_MAX,
                 part -> change(results -> startAll(part, entry -> {
-                    var put = cache.calls.beginPut(entry.getKey()).inTransaction(since);
+                    var put = cache.calls
+                            .beginPut(entry.getKey())
+                            .inTransaction(results, cache.framework.context(), false);
                     return store(results, entry.getKey(), entry.getValue(), put);
                 })));
     }

@@ -2,7 +2,6 @@ package io.concord.cache.adapter;
 
 import java.util.Map;
 import java.util.Objects;
-import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -57,11 +56,6 @@ public interface DirectCache {
     /** Returns whether the cache stores only values whose SQL has run within {@link #load} or {@link #get}. */
     default boolean followsDatabase() {
         return false;
-    }
-
-    /** Call it before direct puts. Returns the stamp for {@link PendingPut#inTransaction(OptionalLong)}. */
-    default OptionalLong beginPuts() {
-        return PendingPut.beginDirect(engine(), context());
     }
 
     /** Starts changes, and waits for them. In a transaction, its end sends them and waits. */

@@ -31,11 +31,13 @@ import org.jspecify.annotations.Nullable;
  * failures. All adapters use this class; a subclass adds only the context of its calls. Thread-safe.
  */
 public class FailurePolicy implements Availability.Policy {
+    /** The code with which a load is refused because its key has a put that this instance cannot read. */
+    public static final String PUT_UNREADABLE = "put-unreadable";
+
     private static final Set<String> DENIALS = Set.of("forbidden", "unauthorized", "token-revoked");
 
-    /** The cluster lacks room for a value, or the key has a put that this instance cannot read. */
     private static final Set<String> NO_ROOM =
-            Set.of(ErrorCode.STORAGE_FULL.code(), ErrorCode.TOO_LARGE.code(), "put-unreadable");
+            Set.of(ErrorCode.STORAGE_FULL.code(), ErrorCode.TOO_LARGE.code(), PUT_UNREADABLE);
 
     private final System.Logger log;
     private final String subject;

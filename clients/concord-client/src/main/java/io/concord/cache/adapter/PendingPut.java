@@ -5,7 +5,6 @@ import io.concord.jcache.api.CallContext;
 import io.concord.jcache.api.DataAge;
 import io.concord.jcache.api.Outage;
 import java.util.Objects;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -97,25 +96,6 @@ public final class PendingPut {
         return ofMethod(call);
     }
 
-    /** Call it before a series of direct puts. Returns the stamp for {@link #inTransaction(OptionalLong)}. */
-    static OptionalLong beginDirect(EngineCache cache, FailurePolicy policy) {
-        policy.watchDirectPut(cache, false);
-        return cache.putsActAtOnce(true) ? OptionalLong.empty() : stampOfTransaction(cache, policy);
-    }
-
-    /** An estimated start would turn too many direct puts into evictions, so they then count from their call. */
-    private static OptionalLong stampOfTransaction(EngineCache cache, FailurePolicy policy) {
-        var transaction = policy.transaction();
-        if (transaction == null || !transaction.isolates()) {
-            return OptionalLong.empty();
-        }
-        if (policy instanceof ReportedStart start && start.hasReportedStart()) {
-            return OptionalLong.of(cache.stampAt(policy.oldestData().orElseThrow()));
-        }
-        policy.awaitRecentStamp(cache);
-        return OptionalLong.of(cache.stamp());
-    }
-
     private PendingPut with(Kind otherKind, @Nullable ToLongFunction<EngineCache> otherStamp) {
         return new PendingPut(origin, otherKind, otherStamp, afterEnd);
     }
@@ -125,16 +105,28 @@ public final class PendingPut {
         return with(Kind.CHANGE_OR_LOAD, view -> missStamp);
     }
 
-    /** Returns a change whose data is as old as its transaction, which has this stamp. It has no effect after a miss. */
-    public PendingPut inTransaction(OptionalLong transactionStamp) {
-        return followsMiss() || transactionStamp.isEmpty() ? this : with(kind, view -> transactionStamp.getAsLong());
-    }
-
-    /** Dates a single direct put by the transaction of this thread. */
-    public PendingPut inTransaction(EngineCache cache, FailurePolicy policy) {
-        return followsMiss() || cache.putsActAtOnce(origin.isDirect())
-                ? this
-                : inTransaction(stampOfTransaction(cache, policy));
+    /**
+     * Gives a direct put the transaction of this thread. An estimated start would turn too many puts into evictions, so the put then counts
+     * from this call.
+     *
+     * @param isDelayed whether the framework itself delays the put until the commit
+     */
+    public PendingPut inTransaction(EngineCache cache, FailurePolicy policy, boolean isDelayed) {
+        var transaction = origin.call().transaction();
+        if (transaction == null || isLoad()) {
+            return this;
+        }
+        policy.watchDirectPut(cache, isDelayed);
+        if (followsMiss() || !transaction.isolates() || cache.putsActAtOnce(origin.isDirect())) {
+            return this;
+        }
+        if (policy instanceof ReportedStart start && start.hasReportedStart()) {
+            long beganNanos = origin.call().oldestData().orElseThrow();
+            return with(kind, view -> view.stampAt(beganNanos));
+        }
+        policy.awaitRecentStamp(cache);
+        long ofCall = cache.stamp();
+        return with(kind, view -> ofCall);
     }
 
     /**

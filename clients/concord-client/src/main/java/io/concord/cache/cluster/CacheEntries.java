@@ -1,6 +1,7 @@
 package io.concord.cache.cluster;
 
 import io.concord.cache.adapter.DirectMisses;
+import io.concord.cache.adapter.FailurePolicy;
 import io.concord.cache.backend.Caller;
 import io.concord.cache.backend.Retention;
 import io.concord.cache.near.LocalCopies;
@@ -41,9 +42,6 @@ public record CacheEntries<K, V>(
         LongFunction<CompletionStage<Void>> delivered,
         Duration timeout,
         DirectMisses misses) {
-    /** The code of a load's refusal, see {@link #fillAfter}. */
-    public static final String PUT_UNREADABLE = "put-unreadable";
-
     public CacheEntries(
             Arguments<K, V> arguments,
             EntryStore<K, V> store,
@@ -107,7 +105,7 @@ public record CacheEntries<K, V>(
                                             entry.revision() == miss.revision() && mayBePut(entry, fill, isNull))
                                     .isPresent()) {
                                 throw new RefusedException(
-                                        PUT_UNREADABLE,
+                                        FailurePolicy.PUT_UNREADABLE,
                                         "the key has a value that does not fit the classes of this instance. It may be a put, and a load never"
                                                 + " replaces a put. Keep the classes compatible, evict the key, or clear the cache");
                             }

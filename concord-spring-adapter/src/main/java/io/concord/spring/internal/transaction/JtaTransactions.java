@@ -11,6 +11,7 @@ import java.lang.System.Logger.Level;
 import java.lang.ref.WeakReference;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
@@ -73,17 +74,16 @@ final class JtaTransactions extends Joined implements Synchronization {
 
     private static @Nullable JtaTransactions current(JtaTransactionManager spring)
             throws RollbackException, SystemException {
+        int status = status(spring);
+        if (status != Status.STATUS_ACTIVE && status != Status.STATUS_MARKED_ROLLBACK) {
+            return null;
+        }
         var registry = spring.getTransactionSynchronizationRegistry();
         if (registry != null) {
-            return isOpen(registry.getTransactionStatus())
-                    ? join(registry.getTransactionKey(), registry::registerInterposedSynchronization)
-                    : null;
+            return join(registry.getTransactionKey(), registry::registerInterposedSynchronization);
         }
-        var manager = spring.getTransactionManager();
-        var transaction = manager == null ? null : manager.getTransaction();
-        return transaction != null && isOpen(transaction.getStatus())
-                ? join(transaction, transaction::registerSynchronization)
-                : null;
+        var transaction = Objects.requireNonNull(spring.getTransactionManager()).getTransaction();
+        return transaction == null ? null : join(transaction, transaction::registerSynchronization);
     }
 
     /** Returns whether this thread has a transaction that can no longer commit, for example after a timeout. */
@@ -108,10 +108,6 @@ final class JtaTransactions extends Joined implements Synchronization {
             LOG.log(Level.DEBUG, "The status of the JTA transaction is unknown", e);
             return Status.STATUS_UNKNOWN;
         }
-    }
-
-    private static boolean isOpen(int status) {
-        return status == Status.STATUS_ACTIVE || status == Status.STATUS_MARKED_ROLLBACK;
     }
 
     private static @Nullable JtaTransactions join(Object key, Registry registry)

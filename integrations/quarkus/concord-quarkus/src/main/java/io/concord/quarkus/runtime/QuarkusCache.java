@@ -213,7 +213,7 @@ public final class QuarkusCache extends AbstractCache implements CaffeineCache {
     public <V> void put(Object key, CompletableFuture<V> future) {
         var plain = Keys.toEngine(key);
         var transaction = transactionOfChange();
-        var put = direct.calls().beginPut(plain).inTransaction(direct.beginPuts());
+        var put = direct.calls().beginPut(plain).inTransaction(engine, direct, false);
         BiFunction<PendingPut, @Nullable V, CompletionStage<?>> store = (how, value) ->
                 change(transaction, view -> value == null ? view.evict(plain) : how.start(view, plain, value));
         boolean hasValue = future.isDone() && !future.isCompletedExceptionally();
