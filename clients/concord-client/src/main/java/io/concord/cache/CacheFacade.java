@@ -43,7 +43,16 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The entrance of the engine for one cache: answers a hit from memory, passes all other calls to {@link TransactionalCall}, and lets threads wait. */
+/**
+ * The class through which each adapter reads and changes one cache.
+ *
+ * <p>For example, {@code get(7L, loader)} first looks into this instance's memory. A hit ends there, without a lock or a request. After a
+ * miss, {@link Loads} lets one caller run its loader. All changes go to {@link TransactionalCall}, which applies the rules of the caller's
+ * transaction.
+ *
+ * <p>An object of this class is a cheap view with the context of one call. All views of a cache share their {@link Parts}. The layers below
+ * return stages, and only this class lets a thread wait for them.
+ */
 // Justification: the stages complete with null for a miss.
 @SuppressWarnings("NullAway")
 final class CacheFacade implements EngineCache {

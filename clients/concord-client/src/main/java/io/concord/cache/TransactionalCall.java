@@ -29,8 +29,15 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One call's use of one cache. Its loads get the stamp of the oldest data that the call can have read, and its changes enter the
- * {@link ChangeSet} of its transaction. If a value may be old, it is evicted. {@link io.concord.jcache.api.CachedResults} has the contracts.
+ * Applies the rules of a database transaction to the reads and writes of one call of a cache.
+ *
+ * <p>A transaction can read an old snapshot. For example, it begins, another instance changes and evicts a row, and the transaction then loads
+ * the old row. So each load has a <em>stamp</em>, a rising number that tells which evictions this instance had applied. This class lowers
+ * the stamp to that of the transaction's start. The cache refuses the value if its key was evicted after that stamp.
+ *
+ * <p>Other callers must not see uncommitted data. So a change waits in the {@link ChangeSet} of its transaction, which also answers the
+ * transaction's own reads. {@link Retention} names the caches whose changes act at once. {@link io.concord.jcache.api.CachedResults} has the
+ * contracts of the methods.
  *
  * @param hasDirectPuts whether the application makes the puts itself, and not through an annotation
  */
