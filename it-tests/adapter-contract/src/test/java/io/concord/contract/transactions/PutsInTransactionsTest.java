@@ -1,13 +1,16 @@
 package io.concord.contract.transactions;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import io.concord.contract.Warnings;
 import io.concord.contract.transactions.Shop.Form;
 import io.concord.contract.transactions.Shop.Manager;
 import io.concord.contract.transactions.Shops.Link;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -58,5 +61,23 @@ class PutsInTransactionsTest {
 
             assertThat(shop.price(1)).isEqualTo(put);
         }
+    }
+
+    /** Only the shop of Quarkus makes direct puts. */
+    @Test
+    void the_log_tells_once_that_a_rollback_has_discarded_a_direct_put() {
+        var shop = startWithPriceOf10(Adapter.QUARKUS, Link.HEALTHY);
+        Runnable failing = () -> {
+            shop.changeCache(Form.PUTS, 1, 11);
+            throw new IllegalStateException("out of stock");
+        };
+
+        try (var warnings = new Warnings()) {
+            assertThatIllegalStateException().isThrownBy(() -> shop.within(Manager.DATABASE, failing));
+            assertThatIllegalStateException().isThrownBy(() -> shop.within(Manager.DATABASE, failing));
+
+            assertThat(warnings.about("prices")).singleElement().asString().contains("discarded a direct put");
+        }
+        assertThat(shop.price(1)).isEqualTo(10);
     }
 }
