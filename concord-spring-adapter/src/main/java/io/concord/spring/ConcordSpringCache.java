@@ -149,9 +149,7 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
 
     private @Nullable Object readDirectly(Object key) {
         var results = methods.in(null);
-        // With evictable=false, no put is a load.
-        boolean notesMiss = !results.keepsEntries() || methods.hasSharedPreset;
-        var found = notesMiss
+        var found = results.putsMayBeLoads()
                 ? calls.get(key, !Retrievals.isOnNonBlockingThread(), () -> results.get(key))
                 : results.get(key);
         if (found == null) {
@@ -195,12 +193,7 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
         calls.hit(key);
         try {
             var call = MethodCall.current();
-            var check = HitCheck.sample(methods, key, call);
-            var results = methods.in(call);
-            return (T) fromStoreValue(
-                    check == null
-                            ? results.get(key, () -> loaded(valueLoader))
-                            : verified(call, check, key, valueLoader));
+            return (T) fromStoreValue(readOrLoad(call, methods.in(call), key, valueLoader));
         } catch (LoadFailure e) {
             throw new ValueRetrievalException(key, valueLoader, e.getCause());
         }
@@ -209,13 +202,15 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
     /** Like {@link #get(Object, Callable)}, for a caller that refreshes values itself, and expects its loader's own exception. */
     Object readOrLoad(Object key, Callable<Object> loader) {
         try {
-            var check = HitCheck.sample(methods, key, null);
-            return check == null
-                    ? methods.in(null).withoutRefreshes().get(key, () -> loaded(loader))
-                    : verified(null, check, key, loader);
+            return readOrLoad(null, methods.in(null).withoutRefreshes(), key, loader);
         } catch (LoadFailure e) {
             throw Stages.unchecked(Objects.requireNonNull(e.getCause()));
         }
+    }
+
+    private Object readOrLoad(@Nullable MethodCall call, EngineCache view, Object key, Callable<?> loader) {
+        var check = HitCheck.sample(methods, key, call);
+        return check == null ? view.get(key, () -> loaded(loader)) : verified(call, check, key, loader);
     }
 
     private Object verified(@Nullable MethodCall call, HitCheck check, Object key, Callable<?> loader) {
@@ -306,11 +301,7 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
 
     private Object storable(Object key, @Nullable Object value) {
         if (value == null && !isAllowNullValues()) {
-            if (methods.hasSharedPreset) {
-                methods.await(methods.results.evictLoad(key));
-            } else {
-                evict(key);
-            }
+            remove(key, writes.eviction(key, EngineCache::evictRefused), false);
         }
         return toStoreValue(value);
     }
@@ -329,7 +320,7 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
     }
 
     private EngineCache forDirectPut() {
-        methods.watchDirectPut(false);
+        methods.watchDirectPut(methods.results, false);
         return methods.in(MethodCall.current()).forDirectPuts();
     }
 
@@ -345,12 +336,12 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
 
     @Override
     public void evict(Object key) {
-        remove(key, false);
+        remove(key, writes.eviction(key), false);
     }
 
     @Override
     public boolean evictIfPresent(Object key) {
-        return remove(key, true);
+        return remove(key, writes.eviction(key), true);
     }
 
     /** Removes the entries with this cache's key prefix, or all entries if it has none. */
@@ -364,9 +355,8 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
         return removeAll(true);
     }
 
-    private boolean remove(Object key, boolean atOnce) {
-        return writes.send(
-                writes.eviction(key), atOnce, (handler, failure) -> handler.handleCacheEvictError(failure, this, key));
+    private boolean remove(Object key, Writes.Write eviction, boolean atOnce) {
+        return writes.send(eviction, atOnce, (handler, failure) -> handler.handleCacheEvictError(failure, this, key));
     }
 
     private boolean removeAll(boolean atOnce) {

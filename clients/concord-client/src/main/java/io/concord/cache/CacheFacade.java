@@ -43,7 +43,16 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The entrance of the engine for one cache: answers a hit from memory, passes all other calls to {@link TransactionalCall}, and lets threads wait. */
+/**
+ * The class through which each adapter reads and changes one cache.
+ *
+ * <p>For example, {@code get(7L, loader)} first looks into this instance's memory. A hit ends there, without a lock or a request. After a
+ * miss, {@link Loads} lets one caller run its loader. All changes go to {@link TransactionalCall}, which applies the rules of the caller's
+ * transaction.
+ *
+ * <p>An object of this class is a cheap view with the context of one call. All views of a cache share their {@link Parts}. The layers below
+ * return stages, and only this class lets a thread wait for them.
+ */
 // Justification: the stages complete with null for a miss.
 @SuppressWarnings("NullAway")
 final class CacheFacade implements EngineCache {
@@ -116,13 +125,8 @@ final class CacheFacade implements EngineCache {
     }
 
     @Override
-    public boolean keepsEntries() {
-        return entries().retention() != Retention.NONE;
-    }
-
-    @Override
-    public boolean hasSharedPreset() {
-        return entries().retention() == Retention.PUTS;
+    public Retention retention() {
+        return entries().retention();
     }
 
     @Override
@@ -376,7 +380,7 @@ final class CacheFacade implements EngineCache {
                     ? change.apply(slot)
                     : evictAll(key, aliases).thenCombine(change.apply(slot), (evicted, result) -> result);
         } catch (UnsupportedKeyException e) {
-            if (value != null && hasSharedPreset()) {
+            if (value != null && retention().sparesPuts()) {
                 return CompletableFuture.failedFuture(new IllegalArgumentException(
                         "cache '" + entries().name() + "' cannot store a put: " + e.getMessage()
                                 + ". Use a text, a number or a record as its key",
@@ -501,11 +505,6 @@ final class CacheFacade implements EngineCache {
     }
 
     @Override
-    public CompletionStage<@Nullable Object> putIfAbsent(Object key, Object value) {
-        return putIfAbsent(key, value, Long.MAX_VALUE);
-    }
-
-    @Override
     public CompletionStage<@Nullable Object> putIfAbsent(Object key, Object value, long stamp) {
         if (state().availability.rollsBack() && policy().isOffline()) {
             return CompletableFuture.failedFuture(Availability.notSent());
@@ -535,8 +534,10 @@ final class CacheFacade implements EngineCache {
     }
 
     @Override
-    public CompletionStage<?> evictLoad(Object key) {
-        return write(key, slot -> cache.spellings().removeWith(rules(), key, true, () -> rules().evictLoad(slot)));
+    public CompletionStage<?> evictRefused(Object key) {
+        return retention().sparesPuts()
+                ? write(key, slot -> cache.spellings().removeWith(rules(), key, true, () -> rules().evictLoad(slot)))
+                : evict(key);
     }
 
     @Override

@@ -51,12 +51,13 @@ record Writes(OpenCache cache) {
         var all = entries.entrySet().stream()
                 .map(entry -> Map.<Object, Object>entry(entry.getKey(), entry.getValue()))
                 .toList();
-        var since = cache.framework.beginPuts();
         inParts(
                 all,
                 PUTS_PER_WAIT_MAX,
                 part -> change(results -> startAll(part, entry -> {
-                    var put = cache.calls.beginPut(entry.getKey()).inTransaction(since);
+                    var put = cache.calls
+                            .beginPut(entry.getKey())
+                            .inTransaction(results, cache.framework.context(), false);
                     return store(results, entry.getKey(), entry.getValue(), put);
                 })));
     }
@@ -72,11 +73,10 @@ record Writes(OpenCache cache) {
         if (cache.isInTransaction() && !put.isLoad()) {
             // The listener gets the present value before the commit, so that object must not return to the cache.
             boolean isReported = cache.options.listener() != null && cache.entries.peek(key) == value;
-            return isReported ? results.evict(key) : put.start(results.forDirectPuts(), key, value);
+            return isReported ? results.evict(key) : put.start(results, key, value);
         }
         var offer = put.isLoad() ? cache.removals.offerLoad(key, value) : cache.removals.offerPut(key, value);
-        return start(results.forDirectPuts(), puts -> put.start(puts, key, value))
-                .whenComplete((done, failure) -> offer.run());
+        return start(results, puts -> put.start(puts, key, value)).whenComplete((done, failure) -> offer.run());
     }
 
     private void change(Function<EngineCache, CompletionStage<?>> changes) {

@@ -1,9 +1,8 @@
 package io.concord.spring.internal.transaction;
 
+import io.concord.cache.adapter.JtaTransactions.Joined;
 import io.concord.cache.adapter.Suspensions;
 import io.concord.jcache.api.CacheTransaction;
-import io.concord.jcache.api.CacheTransaction.Outcome;
-import io.concord.jcache.api.DataAge;
 import jakarta.transaction.RollbackException;
 import jakarta.transaction.Status;
 import jakarta.transaction.Synchronization;
@@ -12,26 +11,20 @@ import java.lang.System.Logger.Level;
 import java.lang.ref.WeakReference;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.jta.JtaTransactionManager;
 
-/** Ends a {@link CacheTransaction} with a JTA transaction that Spring has not begun. Loaded only if spring-tx and JTA are present. */
-final class JtaTransactions implements Synchronization {
+/** Joins a JTA transaction that Spring has not begun, and sends its changes of caches when it ends. Loaded only if spring-tx and JTA are present. */
+final class JtaTransactions extends Joined implements Synchronization {
     /** Applications configure the logger by this name. */
     private static final System.Logger LOG = System.getLogger("io.concord.spring.JtaTransactions");
 
     // Justification: static, because a transaction belongs to its thread, whatever context the cache belongs to.
     private static final List<WeakReference<JtaTransactionManager>> MANAGERS = new CopyOnWriteArrayList<>();
     private static final Map<Object, JtaTransactions> JOINED = new ConcurrentHashMap<>();
-
-    final CacheTransaction changes = CacheTransaction.collecting(null);
-    final long beganNanos = DataAge.ofUnseenStart();
-
-    /** Whether the changes are announced. */
-    volatile boolean isCommitting;
 
     private final Object key;
     private volatile boolean ended;
@@ -41,6 +34,7 @@ final class JtaTransactions implements Synchronization {
     }
 
     private JtaTransactions(Object key) {
+        super(CacheTransaction.collecting(null), null);
         this.key = key;
     }
 
@@ -80,17 +74,16 @@ final class JtaTransactions implements Synchronization {
 
     private static @Nullable JtaTransactions current(JtaTransactionManager spring)
             throws RollbackException, SystemException {
+        int status = status(spring);
+        if (status != Status.STATUS_ACTIVE && status != Status.STATUS_MARKED_ROLLBACK) {
+            return null;
+        }
         var registry = spring.getTransactionSynchronizationRegistry();
         if (registry != null) {
-            return isOpen(registry.getTransactionStatus())
-                    ? join(registry.getTransactionKey(), registry::registerInterposedSynchronization)
-                    : null;
+            return join(registry.getTransactionKey(), registry::registerInterposedSynchronization);
         }
-        var manager = spring.getTransactionManager();
-        var transaction = manager == null ? null : manager.getTransaction();
-        return transaction != null && isOpen(transaction.getStatus())
-                ? join(transaction, transaction::registerSynchronization)
-                : null;
+        var transaction = Objects.requireNonNull(spring.getTransactionManager()).getTransaction();
+        return transaction == null ? null : join(transaction, transaction::registerSynchronization);
     }
 
     /** Returns whether this thread has a transaction that can no longer commit, for example after a timeout. */
@@ -117,10 +110,6 @@ final class JtaTransactions implements Synchronization {
         }
     }
 
-    private static boolean isOpen(int status) {
-        return status == Status.STATUS_ACTIVE || status == Status.STATUS_MARKED_ROLLBACK;
-    }
-
     private static @Nullable JtaTransactions join(Object key, Registry registry)
             throws RollbackException, SystemException {
         var joined = JOINED.get(key);
@@ -141,24 +130,13 @@ final class JtaTransactions implements Synchronization {
     @Override
     public void beforeCompletion() {
         ObservedWait.beforeCommit(changes).run(changes::beforeCommit);
-        CommitListeners.announce(changes);
-        isCommitting = true;
+        super.beforeCompletion();
     }
 
     @Override
     public void afterCompletion(int status) {
         ended = true;
         JOINED.remove(key);
-        var outcome = switch (status) {
-            case Status.STATUS_COMMITTED -> Outcome.COMMITTED;
-            // The answer to a commit in one phase can get lost.
-            case Status.STATUS_ROLLEDBACK -> isCommitting ? Outcome.UNKNOWN : Outcome.ROLLED_BACK;
-            default -> Outcome.UNKNOWN;
-        };
-        ObservedWait.of(changes)
-                .run(() -> changes.end(outcome, CompletableFuture::join)
-                        .toCompletableFuture()
-                        .join());
-        DataAge.noteEnd();
+        ObservedWait.of(changes).run(() -> super.afterCompletion(status));
     }
 }
