@@ -2,6 +2,7 @@ package io.concord.cache;
 
 import io.concord.cache.RunningLoads.Load;
 import io.concord.cache.RunningLoads.Loaded;
+import io.concord.cache.adapter.EngineCache.AfterMiss;
 import io.concord.cache.backend.Backend;
 import io.concord.cache.backend.Backend.EntrySlot;
 import io.concord.cache.backend.Backend.LoadOwner;
@@ -275,7 +276,7 @@ final class Loads {
                 if (asked.join().value() != null) {
                     step.run();
                 } else {
-                    read.slot.caller().execute(step);
+                    read.slot.caller().execute((AfterMiss) step::run);
                 }
             };
             return asked.thenComposeAsync(

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -82,6 +83,17 @@ class LoadsTest {
         here.read(key);
 
         assertThat(pair.readBoth(key)).containsOnly("new");
+    }
+
+    @Test
+    void a_loader_runs_on_the_thread_of_its_caller() {
+        var thread = new AtomicReference<Thread>();
+        pair.row = "old";
+        pair.duringNextLoad(loading -> thread.set(Thread.currentThread()));
+
+        here.read(key);
+
+        assertThat(thread).hasValue(Thread.currentThread());
     }
 
     @Test

@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 public interface EngineCache extends CachedResults {
+    /** The step in which {@code getAsync} starts its loader, or begins to wait for another caller's load. Earlier steps only read. */
+    interface AfterMiss extends Runnable {}
+
     /** Call it once, when an adapter opens its cache. An implementation of the application gets none of the further abilities. */
     static EngineCache of(CachedResults results) {
         return results instanceof EngineCache own ? own : new ForwardingCache(results);
@@ -112,9 +115,9 @@ public interface EngineCache extends CachedResults {
      */
     void evictAtEnd(@Nullable Object key);
 
-    /** Like {@link #evictAtEnd}, for a change that may not happen. It has no effect on a cache whose entries are no copies. */
+    /** Like {@link #evictAtEnd}, for a change that may not happen. It removes only copies, and with {@code preset=shared} only loads. */
     default void evictInDoubt(@Nullable Object key) {
-        if (evictsInDoubt()) {
+        if (evictsInDoubt() || (hasSharedPreset() && !isLocal())) {
             evictAtEnd(key);
         }
     }

@@ -76,7 +76,7 @@ class CommitAndRollbackTest {
     }
 
     static Stream<Instances> instances() {
-        var shared = Stream.of(Adapter.CDI);
+        var shared = Stream.of(Adapter.SPRING, Adapter.QUARKUS, Adapter.CDI);
         return Stream.concat(
                 Stream.of(Adapter.values()).map(adapter -> new Instances(adapter, false)),
                 shared.map(adapter -> new Instances(adapter, true)));

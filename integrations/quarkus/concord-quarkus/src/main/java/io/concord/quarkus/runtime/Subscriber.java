@@ -1,5 +1,6 @@
 package io.concord.quarkus.runtime;
 
+import io.concord.cache.adapter.EngineCache.AfterMiss;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.infrastructure.Infrastructure;
 import io.vertx.core.Context;
@@ -20,6 +21,8 @@ final class Subscriber {
     private final Thread thread = Thread.currentThread();
     private final @Nullable Context context = Vertx.currentContext();
     private final boolean mayBlock = Infrastructure.canCallerThreadBeBlocked();
+    private volatile CompletableFuture<Runnable> nextStep = new CompletableFuture<>();
+    private volatile boolean hasMissed;
 
     private boolean isCurrent() {
         return thread.equals(Thread.currentThread()) && Objects.equals(context, Vertx.currentContext());
@@ -38,6 +41,7 @@ final class Subscriber {
 
     /** A late loader of a worker gets its own thread. It may block, and all workers may be waiting for it. */
     void runLoader(Runnable loader) {
+        hasMissed = true;
         if (!mayBlock || isCurrent()) {
             resume(loader);
             return;
@@ -50,19 +54,29 @@ final class Subscriber {
         own.start();
     }
 
-    /** Starts a read with an executor for its steps. The first step follows the cluster's answer, so no thread waits here for a load. */
+    /** Starts a read with an executor for its steps. A thread that may block runs them up to the miss, so it waits here for no load. */
     <T> Uni<T> read(Function<Executor, CompletionStage<T>> read) {
         if (!mayBlock) {
             return emit(read.apply(this::resume));
         }
-        var firstStep = new CompletableFuture<Runnable>();
         var result = read.apply(step -> {
-            if (!firstStep.complete(step)) {
-                resume(step);
-            }
-        });
-        result.whenComplete((value, failure) -> firstStep.complete(() -> {}));
-        firstStep.join().run();
+                    if (step instanceof AfterMiss) {
+                        hasMissed = true;
+                    }
+                    if (!nextStep.complete(step)) {
+                        resume(step);
+                    }
+                })
+                .toCompletableFuture();
+        result.whenComplete((value, failure) -> nextStep.complete(() -> {}));
+        do {
+            var step = nextStep.join();
+            nextStep = new CompletableFuture<>();
+            step.run();
+        } while (!hasMissed && !result.isDone());
+        if (!nextStep.complete(() -> {})) {
+            nextStep.join().run();
+        }
         return emit(result);
     }
 
