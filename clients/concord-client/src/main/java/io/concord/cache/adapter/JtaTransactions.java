@@ -40,17 +40,20 @@ public final class JtaTransactions implements CallContext, ReportedStart {
     /** Notes that the transaction of this thread has just begun. Without this call, its start is an estimate. */
     public static void noteStart(TransactionSynchronizationRegistry registry) {
         registry.putResource(JtaTransactions.class, System.nanoTime());
-        see(registry);
+        seeStart(registry);
     }
 
-    /** Shows this thread's active transaction to {@link Suspensions}, without joining it. */
-    public static CacheTransaction see(TransactionSynchronizationRegistry registry) {
+    /** Shows {@link Suspensions} that this thread's transaction has begun, without trusting the time of that report. */
+    public static void seeStart(TransactionSynchronizationRegistry registry) {
+        Suspensions.begin(changesOf(registry));
+    }
+
+    private static CacheTransaction changesOf(TransactionSynchronizationRegistry registry) {
         var changes = (CacheTransaction) registry.getResource(CacheTransaction.class);
         if (changes == null) {
             changes = CacheTransaction.collecting(null);
             registry.putResource(CacheTransaction.class, changes);
         }
-        Suspensions.see(changes);
         return changes;
     }
 
@@ -92,7 +95,7 @@ public final class JtaTransactions implements CallContext, ReportedStart {
         try {
             var ending = (Ending) registry.getResource(Ending.class);
             if (ending == null && registry.getTransactionStatus() == Status.STATUS_ACTIVE) {
-                ending = new Ending(see(registry), (Long) registry.getResource(JtaTransactions.class));
+                ending = new Ending(changesOf(registry), (Long) registry.getResource(JtaTransactions.class));
                 registry.registerInterposedSynchronization(ending);
                 registry.putResource(Ending.class, ending);
             }

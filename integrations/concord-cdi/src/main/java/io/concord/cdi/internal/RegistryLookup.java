@@ -45,7 +45,7 @@ class RegistryLookup {
     void see(@Observes(notifyObserver = Reception.IF_EXISTS) @Initialized(TransactionScoped.class) Object event) {
         var registry = found;
         if (registry != null && registry.getTransactionStatus() == Status.STATUS_ACTIVE) {
-            JtaTransactions.see(registry);
+            JtaTransactions.seeStart(registry);
         }
     }
 

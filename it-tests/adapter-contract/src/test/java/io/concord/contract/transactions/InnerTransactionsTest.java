@@ -68,6 +68,20 @@ class InnerTransactionsTest {
     }
 
     @ParameterizedTest
+    @EnumSource(names = "CDI_WITHOUT_EVENTS", mode = EnumSource.Mode.EXCLUDE)
+    void an_inner_transaction_costs_an_earlier_put_no_load(Adapter adapter) {
+        var shop = startWithPriceOf10(adapter);
+
+        shop.within(Manager.DATABASE, () -> {
+            shop.change(Form.PUTS, 1, 5);
+            shop.withinNew(() -> shop.price(1));
+        });
+
+        shop.write(1, 6);
+        assertThat(shop.price(1)).as("the value of the put").isEqualTo(5);
+    }
+
+    @ParameterizedTest
     @EnumSource
     void a_put_stays_private_before_an_inner_transaction_and_in_the_threads_next_transaction(Adapter adapter) {
         var shop = startWithPriceOf10(adapter);
