@@ -6,7 +6,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
-/** The cluster and the clock, as the engine sees them. No method blocks. */
+/** The interface through which the engine reaches one cache's entries, the cluster and the clock. No method blocks. */
 public interface Backend extends Relay.Store {
     /** Returns the name of the cache, for messages. */
     default String name() {
@@ -152,7 +152,7 @@ public interface Backend extends Relay.Store {
         return discard(scope);
     }
 
-    /** One entry, as one call uses it. */
+    /** The operations on the value of one key, for one call. */
     interface EntrySlot {
         /** Returns the slot for a fill that may wait for further fills. */
         default EntrySlot inBackground() {
@@ -248,12 +248,12 @@ public interface Backend extends Relay.Store {
     /** The result of a read. The value is null for a miss. */
     record ReadResult(@Nullable Object value, LoadOwner loadOwner) {}
 
-    /** The result of a fill, with the value that the cache has instead, if any */
+    /** Tells whether a loaded value was stored, and which value the cache has instead, if any. */
     record FillResult(boolean stored, @Nullable Object existing) {
         public static final FillResult NOTHING = new FillResult(false, null);
     }
 
-    /** The value of a change, which the cache does not have yet. */
+    /** The value of a put, which the cache stores only after it has evicted the key everywhere. */
     interface Put {
         /** The stamp of a put that replaces whatever was before it. */
         long ANY_TIME = -1;

@@ -1,6 +1,6 @@
 package io.concord.cache.backend;
 
-/** The mark on a local value that one caller is loading it again. All other callers get the present value meanwhile. */
+/** One caller's exclusive right to reload a local value that is due for a refresh. All other callers get the present value meanwhile. */
 public interface RefreshClaim {
     /** Returns the present value in its stored form. It was valid after {@link #stamp} was taken. */
     Object value();

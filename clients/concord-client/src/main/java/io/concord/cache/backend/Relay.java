@@ -4,7 +4,11 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/** Sends the evictions of a manager's relayed caches as notices, which need no commit. No method blocks. */
+/**
+ * Sends the evictions of local caches to the other instances through the leader's memory, without the Raft log. Such a message is a
+ * <i>notice</i>, and needs no Raft commit. One relay serves all <i>relayed</i> caches of a manager, which are those that use notices.
+ * No method blocks.
+ */
 public interface Relay {
     /** For more keys of a cache in one notice, the other instances drop all. */
     int KEYS_MAX = 4_096;
@@ -34,13 +38,16 @@ public interface Relay {
     }
 
     /**
-     * A change that follows a commit.
+     * An eviction that follows a database commit, and that the leader learns of before the commit.
      *
      * @param isCertain if false, the entries stay in use. They are evicted only if this instance dies before the end
      */
     record PlannedEviction(Store store, Scope scope, boolean isCertain) {}
 
-    /** The open announcement of one call or transaction. */
+    /**
+     * The evictions that one call or transaction has told the leader in advance, so that they happen even if this instance dies. It
+     * stays open until {@link Relay#atomically} ends it.
+     */
     interface Announcement {
         /** Completes when the death of this instance cannot lose it any more. Fails in an outage. */
         CompletionStage<?> arrived();

@@ -10,7 +10,10 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The place of a cache's values: this instance, or the cluster. It turns the application's keys into slots. No method blocks. */
+/**
+ * The place of a cache's values: this instance, or the cluster. It turns each key of the application into an {@link EntrySlot}, which
+ * reads and writes that key's value. No method blocks.
+ */
 public interface ValueStore {
     /**
      * Answers a read without a request, and counts that.

@@ -23,8 +23,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cache's namespace in the cluster: the names of its keys, its stamps, its counts, and evictions through the Raft log. Local and shared
- * values both build on it. Reads leave the statistics to {@link #count}.
+ * The engine's access to a cache's namespace in the cluster. It names the keys, gives loads their {@link Stamps}, counts calls, and
+ * evicts through the Raft log. Local and shared values both build on it. Reads leave the statistics to {@link #count}.
  */
 public final class ClusterBackend implements Backend {
     private final ConcordCache<?, ?> cache;

@@ -22,7 +22,10 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntPredicate;
 
-/** The requests of a cache of database rows that {@link ClusterBackend} lacks. They bypass loaders and writers. Thread-safe. */
+/**
+ * The requests that a cache of database rows needs beyond those of {@link ClusterBackend}. They bypass loaders and writers.
+ * Thread-safe.
+ */
 public final class RowRequests {
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(5);
 

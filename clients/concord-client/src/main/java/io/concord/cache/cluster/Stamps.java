@@ -9,8 +9,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
- * The stamps of one manager's loads, now and in the past. A load can read the manager's local values, so its stamp is the one that
- * they have applied. The connection can be ahead of that. Thread-safe.
+ * Tells which invalidations one cache manager has applied, now or at an earlier time, as a rising number (a <i>stamp</i>). A load
+ * carries a stamp, and is stored only if its key has not been invalidated since. A load can read the manager's local values, so its
+ * stamp is the one that they have applied. The connection can be ahead of that. Thread-safe.
  */
 public final class Stamps {
     /** Precedes all invalidations. The stamp 0 would mean a cluster without stamps. */

@@ -3,7 +3,7 @@ package io.concord.cache.cluster;
 import io.concord.core.model.Expiry;
 import java.util.Optional;
 
-/** A change of an entry whose state is known. */
+/** The write that an operation has chosen after reading a shared entry: store, remove, change the expiry, or nothing. */
 public sealed interface Step {
 
     static Step leave() {
@@ -36,7 +36,7 @@ public sealed interface Step {
     /** Creates or replaces the entry. */
     record Write(Content content, Expiry expiry) implements Step {}
 
-    /** Stores a loaded value, unless the key has changed since the stamp. */
+    /** Stores a loaded value, unless the key has changed since the load began. The stamp marks that moment. */
     record Fill(Content content, Expiry expiry, long stamp) implements Step {}
 
     /** Creates the entry. If the key was removed since the stamp, the operation decides again. */

@@ -23,7 +23,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 
-/** Stores each followed key as an empty entry. The entries have their own namespace, because a cache with entries must evict through the log. */
+/**
+ * Stores in the cluster the keys on which the local values of any instance depend, so that writers can skip all other keys. Each such
+ * <i>followed</i> key is an empty entry. The entries have their own namespace, because a cache with entries must evict through the
+ * Raft log.
+ */
 public final class StoredFollowedKeys implements LocalState.FollowedKeys {
     private static final Value EMPTY = Value.of(new byte[0], "text/plain");
 

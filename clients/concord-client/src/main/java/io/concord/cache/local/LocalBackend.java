@@ -53,8 +53,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The local values of a cache as the engine uses them. Evictions are notices while the cache is relayed. Otherwise they are
- * those of the shared cache, which the cluster reports to all instances.
+ * The engine's access to a cache whose values are objects in this JVM. While the cache is relayed, its evictions are notices, which
+ * the leader passes on without the Raft log. Otherwise they are those of the shared cache, which the cluster reports to all instances.
  */
 public final class LocalBackend implements Backend, NoticeSource {
     public final StateWatch stateWatch = new StateWatch(this);
@@ -83,7 +83,7 @@ public final class LocalBackend implements Backend, NoticeSource {
     private final long staleNanosMax;
     private volatile BooleanSupplier isOffline = () -> false;
 
-    /** The times that an adapter leaves to the engine. */
+    /** The expiry and the refresh interval that an adapter lets the engine apply. */
     public record Times(ExpiryRules expiry, Duration refreshAfter) {}
 
     public LocalBackend(

@@ -32,7 +32,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
-/** The parts that the local caches of one connection share. They send nothing until a cache or a transaction asks. Thread-safe. */
+/**
+ * Holds the parts that receive and send evictions for all local caches of one connection. They send nothing until a cache or a
+ * transaction asks. Thread-safe.
+ */
 public final class LocalConnection implements Stamps.LocalValues, AutoCloseable {
     private static final long JOIN_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final long DELIVERY_RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(20);

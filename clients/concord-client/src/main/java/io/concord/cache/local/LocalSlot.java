@@ -30,7 +30,8 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One local value, as one call uses it. A call that finds the cluster too old continues with the shared entry.
+ * Reads, stores and evicts the local value of one key, for one call. A call that finds the cluster too old continues with the shared
+ * entry.
  *
  * @param mayBeLoad whether the application makes its puts itself, so that {@link MutualEvictions} watches them
  * @param replacement see {@link LocalValues#LocalValues}
@@ -264,7 +265,10 @@ public record LocalSlot(
         };
     }
 
-    /** The value of a put. Reads find it as soon as this instance has applied the notice. */
+    /**
+     * The value of a put. Reads find it as soon as this instance has applied the put's eviction, before the other instances confirm
+     * it.
+     */
     private final class PutValue {
         final WeighedValue value;
         private volatile long storedWith = Held.CHANGED;
@@ -286,7 +290,10 @@ public record LocalSlot(
         }
     }
 
-    /** The stamps of the version keys that one put has sent. */
+    /**
+     * Remembers the extra invalidations that one put has sent, so that the put does not take them for another writer's changes. It
+     * keeps the stamps of the put's {@linkplain io.concord.cache.local.values.KeyVersions version keys}.
+     */
     private static final class VersionStamps {
         final Set<Long> stamps = ConcurrentHashMap.newKeySet();
 

@@ -27,7 +27,10 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Shows the misses, loads and puts of a cache to its {@link StateSigns}, and logs their warning. A hit never comes here. */
+/**
+ * Warns if the application uses a local cache for shared state, such as counters or locks. It shows the cache's misses, loads and puts
+ * to its {@link StateSigns}, which detect that use. A hit never comes here.
+ */
 public record StateWatch(LocalBackend entries) {
     static final String FACT = "has local values, but is used as shared state";
 

@@ -28,7 +28,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Connects one local cache to the cluster: lets it catch up when it is used, and sends its evictions. Thread-safe. */
+/** Connects one local cache to the cluster: fetches missed invalidations when the cache is used, and sends its evictions. Thread-safe. */
 public final class Subscription implements AutoCloseable {
     private static final CompletableFuture<Boolean> DONE = CompletableFuture.completedFuture(true);
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(5);

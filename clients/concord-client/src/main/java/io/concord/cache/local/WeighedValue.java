@@ -7,7 +7,7 @@ import io.concord.core.operation.Invalidated.Slot;
 import io.concord.jcache.api.DerivedValue;
 
 /**
- * A value on its way into a local cache.
+ * A value that a local cache is about to store, with its tags, its weight and a hash of its content.
  *
  * @param weight counts against {@code max-size}
  * @param digest see {@link Slot#digest}

@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The open caches of a client, and the copies that they want to borrow. Not thread-safe. */
+/**
+ * Queues the entries that a client's coherent near caches want to serve without asking the cluster. Each copy of an entry waits here
+ * until the client requests a {@link Loan} for it. The queue also knows the client's open caches. Not thread-safe.
+ */
 final class BorrowQueue {
     private static final int WAITING_MAX = 4_096;
     private static final int PER_HOLD_MAX = 256;

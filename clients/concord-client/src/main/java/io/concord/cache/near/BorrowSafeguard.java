@@ -1,6 +1,9 @@
 package io.concord.cache.near;
 
-/** A rule of {@link LoanState} that the simulation switches off, to show that it finds the resulting fault. A client has all. */
+/**
+ * A safety rule of coherent near caches that the simulation switches off, to show that it finds the resulting fault. {@link LoanState}
+ * applies the rules, and a real client has all of them.
+ */
 enum BorrowSafeguard {
     /** Times count from sending a hold, because its answer may be late. */
     COUNT_FROM_SENDING,

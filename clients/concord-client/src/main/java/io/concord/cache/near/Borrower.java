@@ -12,8 +12,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 
 /**
- * Borrows entries for the coherent near caches of one connection. Gives a {@link LoanState} the time and the cluster's answers, and
- * sends its requests. It sends nothing until a cache wants an entry. Thread-safe.
+ * Gets the cluster's permission for the coherent near caches of one connection to serve entries from memory. Each permission is a
+ * {@link Loan}. This class gives a {@link LoanState} the time and the cluster's answers, and sends its requests. It sends nothing
+ * until a cache wants an entry. Thread-safe.
  */
 public final class Borrower implements AutoCloseable {
     private final StoreConnection connection;

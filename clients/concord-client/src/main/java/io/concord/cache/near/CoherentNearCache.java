@@ -13,11 +13,15 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
-/** Answers from memory while it has a {@link Loan}, and otherwise as a {@link ValidatedNearCache}. Both are linearizable. A loan trusts clocks, so the other reads may use the leader's lease. */
+/**
+ * A near cache that answers from memory while the cluster promises that the entry does not change. Without such a {@link Loan}, it
+ * reads as a {@link ValidatedNearCache}. Both kinds of read are linearizable. A loan trusts clocks, so the other reads may trust them,
+ * too: the Raft leader may answer them without asking a majority.
+ */
 final class CoherentNearCache implements LocalCopies {
     private static final int SAMPLE_KEYS = 1_024;
 
-    /** Gets the loans of a cache. */
+    /** Asks the cluster for permission to serve a cache's entries from memory. */
     interface Owner {
         void want(CoherentNearCache cache, Copy copy);
 

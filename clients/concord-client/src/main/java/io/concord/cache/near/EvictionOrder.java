@@ -120,7 +120,10 @@ public final class EvictionOrder<T extends EvictionOrder.Item> {
         }
     }
 
-    /** Counts laps. A time has eight bits and repeats after 16 laps, when the history has forgotten most keys. */
+    /**
+     * A logical clock that counts <i>laps</i>, which are whole passes over a set of entries. A time has eight bits and repeats after
+     * 16 laps, when the history has forgotten most keys.
+     */
     private static final class Clock {
         private static final double TICKS_PER_LAP = 16;
         private static final int TIME_MASK = 0xFF;

@@ -3,8 +3,8 @@ package io.concord.cache.near;
 import java.util.SplittableRandom;
 
 /**
- * Remembers a stamp of 16 bits for recent keys, in 12 bytes for each entry of a cache. It forgets keys at random, so it still knows
- * some keys of a loop that is longer than the history. About one lookup in 16,000 finds the stamp of another key.
+ * Remembers 16 bits about each recent key for {@link EvictionOrder}, in 12 bytes for each entry of a cache. It forgets keys at random,
+ * so it still knows some keys of a loop that is longer than the history. About one lookup in 16,000 finds the bits of another key.
  */
 final class KeyHistory {
     static final int UNKNOWN = -1;

@@ -1,8 +1,11 @@
 package io.concord.cache.near;
 
-/** The cluster's promise that an entry does not change, until the end of the holder's term or of the entry's time to live. */
+/**
+ * The cluster's promise to one client that an entry does not change, so that the client may serve it from memory. The promise holds
+ * until the end of the client's {@link Term} or of the entry's time to live, unless a writer recalls it first.
+ */
 record Loan(Term term, long endNanos) {
-    /** The time until which the cluster certainly keeps one holder. All its loans share it. */
+    /** The time until which the cluster certainly keeps a client's registration. All loans of that holder share it. */
     static final class Term {
         volatile long endNanos;
 

@@ -4,8 +4,9 @@ import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Keeps a cache from borrowing entries that change often. After a loan with few hits, a key must stay unchanged for four times as
- * many reads. Keys with the same hash share their fate. Needs no lock, because a lost update does no harm.
+ * Keeps a coherent near cache from answering from memory for entries that change often, because each write must first revoke the copy.
+ * After a {@link Loan} with few hits, a key must stay unchanged for four times as many reads. Keys with the same hash share their
+ * fate. Needs no lock, because a lost update does no harm.
  */
 final class LoanAdmission {
     /** A recall costs about as much as this many reads from the cluster. */

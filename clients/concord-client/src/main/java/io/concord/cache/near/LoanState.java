@@ -16,8 +16,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The client's side of lending: joins, borrows, renews, confirms recalls and leaves. It has no thread and no clock. After each
- * event, and after {@link #waitNanos}, its driver sends what {@link #nextHold} and {@link #nextWait} return. Not thread-safe.
+ * The state machine by which a client gets, renews and gives up the right to serve entries from memory. It joins, borrows each
+ * {@link Loan}, renews, confirms recalls and leaves. It has no thread and no clock. After each event, and after {@link #waitNanos},
+ * its driver sends what {@link #nextHold} and {@link #nextWait} return. Not thread-safe.
  */
 final class LoanState {
     static final long NEVER = Long.MAX_VALUE;
@@ -33,7 +34,7 @@ final class LoanState {
     /** One per cent less, for clocks that run at different rates. */
     private static final long SAFE_NANOS_PER_MILLI = 990_000;
 
-    /** A hold on its way. Compared by identity. */
+    /** A request that gets or renews the right to serve entries from memory, and has no answer yet. Compared by identity. */
     static final class Sent {
         final Hold hold;
         private final List<Copy> wanted;
@@ -48,10 +49,10 @@ final class LoanState {
         }
     }
 
-    /** A request that waits for the recalls of a holder. */
+    /** A long poll by which the client learns which entries it must stop serving from memory. */
     record Wait(Holder holder, BatchOperation.AwaitRecalls request) {}
 
-    /** The state of one registration of this client as a holder of loans. */
+    /** The state of one registration of this client with the cluster. The cluster gives its loans to this holder. */
     static final class Holder {
         private final long id;
         private final Set<Namespace> named = new LinkedHashSet<>();

@@ -2,7 +2,10 @@ package io.concord.cache.near;
 
 import java.util.concurrent.TimeUnit;
 
-/** Decides how long a client that may have delayed writers stays without loans or leases. Not thread-safe. */
+/**
+ * Decides how long a client that may have delayed writers must not answer from memory. The pause applies to coherent near caches and
+ * to local values. Not thread-safe.
+ */
 public final class SlowClientBackoff {
     private static final long PAUSE_NANOS_FIRST = TimeUnit.SECONDS.toNanos(10);
     private static final long PAUSE_NANOS_MAX = TimeUnit.MINUTES.toNanos(5);

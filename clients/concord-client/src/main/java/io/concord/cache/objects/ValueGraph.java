@@ -114,7 +114,7 @@ final class ValueGraph {
     record Link(String step, Node target, @Nullable Node key) {}
 
     /**
-     * An object whose node is still empty.
+     * An object that the walk has found, but has not read yet. Its node is still empty.
      *
      * @param view the interface of the projection that shows the object or its elements; {@code Object} if there is none
      */

@@ -28,7 +28,8 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * The input of a {@link CacheSetup}: a layer for each source, and the parts of a configuration that are no settings. Immutable.
+ * The settings that each source of configuration gives to one cache, before they are resolved to a {@link CacheSetup}. It has a layer
+ * for each source, and the parts of a configuration that are no settings. Immutable.
  *
  * @param policies the expiries that two times cannot express
  * @param evictableIfEmpty whether a namespace without entries becomes evictable if no setting decides that

@@ -26,8 +26,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reports the caches of one manager to the cluster, and answers the questions in the responses. A report is resent unchanged until a
- * member has it, so each event counts once. It has no thread, and sends nothing without caches. Thread-safe.
+ * Sends the statistics and settings of one manager's caches to the cluster, and answers the operators' queries that the responses
+ * carry. A report is resent unchanged until a member has it, so each event counts once. It has no thread, and sends nothing without
+ * caches. Thread-safe.
  */
 public final class Reporter implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(Reporter.class.getName());

@@ -1,6 +1,7 @@
 /**
- * The public API beyond JSR-107: additional operations of caches, and exceptions that say whether anything was changed. This
- * package is stable between releases; all others in the jar are not.
+ * The public API of caches beyond JSR-107: additional operations, and exceptions that say whether anything was changed. This package
+ * is stable between releases. The jar has further API, such as {@code io.concord.client} and {@code io.concord.telemetry}, but the
+ * engine in {@code io.concord.cache} is not API.
  */
 @NullMarked
 package io.concord.jcache.api;

@@ -1,6 +1,6 @@
 package io.concord.cache.adapter.sql;
 
-/** A kind of write. Each counts as the ones before it, too. */
+/** The kind of an SQL write: insert, update or delete. Each counts as the ones before it, too. */
 public enum Operation {
     INSERT,
     UPDATE,

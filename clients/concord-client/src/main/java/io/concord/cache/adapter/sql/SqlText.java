@@ -12,8 +12,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * A summary of {@link Words} for a caller that knows neither the catalog nor the settings of the database. The SQL is read in each mode
- * of its {@link Syntax}, and a table counts if any mode finds it. A needless table only costs hits.
+ * The tables that an SQL text can read or write, for a caller that knows neither the catalog nor the settings of the database. It
+ * summarizes {@link Words}. The SQL is read in each mode of its {@link Syntax}, and a table counts if any mode finds it. A needless
+ * table only costs hits.
  *
  * @param tables the {@linkplain #simpleName simple names} that can be tables
  * @param targets the name after each verb such as {@code update}. Unlike {@link Words#targets}, they omit joined tables

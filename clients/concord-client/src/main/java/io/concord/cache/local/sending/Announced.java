@@ -12,7 +12,10 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** An open announcement of this instance. Thread-safe. */
+/**
+ * The keys that this instance is about to change, which the leader evicts if the instance dies first. The instance sends this
+ * <i>announcement</i> before a commit, and it stays open until the transaction ends. Thread-safe.
+ */
 public final class Announced implements Relay.Announcement {
     private static final long OPEN_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(Notice.OPEN_MILLIS_MAX);
 

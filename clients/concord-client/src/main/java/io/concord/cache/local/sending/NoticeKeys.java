@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** The keys of one notice, by their caches. Not thread-safe. */
+/** The keys that one message to the leader invalidates, grouped by cache. Not thread-safe. */
 public final class NoticeKeys {
 
     /** The digest of each name. An empty map stands for all keys. */

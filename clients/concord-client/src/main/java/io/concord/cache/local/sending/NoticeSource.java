@@ -4,7 +4,7 @@ import io.concord.cache.backend.Scope;
 import io.concord.cache.local.values.LeasedValues;
 import java.util.List;
 
-/** A cache whose planned evictions the {@link Notifier} can announce. */
+/** A local cache whose evictions the {@link Notifier} can report to the leader before the transaction commits. */
 public interface NoticeSource {
     LeasedValues values();
 

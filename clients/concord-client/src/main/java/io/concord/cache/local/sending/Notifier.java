@@ -18,7 +18,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the notices and announcements of one manager, and applies them in this instance. Thread-safe. */
+/**
+ * Builds the messages that tell other instances of one cache manager's evictions, and applies them in this instance. These are the
+ * notices, and the announcements that precede a commit. Thread-safe.
+ */
 public final class Notifier implements Relay {
     private static final CompletableFuture<Boolean> DONE = CompletableFuture.completedFuture(true);
 

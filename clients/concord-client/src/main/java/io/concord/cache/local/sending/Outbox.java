@@ -30,8 +30,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes notices to the leader, and resends them until it has confirmed them. A notice goes only to a leader that is known to have led
- * after the notice was made, by a lease or by a {@link CatchUp}. So a deposed leader cannot swallow one. Thread-safe.
+ * Sends this instance's eviction messages (<i>notices</i>) to the leader, and resends them until it has confirmed them. A notice goes
+ * only to a leader that is known to have led after the notice was made, by a lease or by a {@link CatchUp}. So a deposed leader cannot
+ * swallow one. Thread-safe.
  */
 public final class Outbox {
     /** The term of a notice that the cluster does not take, so that its evictions need the log. */
@@ -58,7 +59,7 @@ public final class Outbox {
     /** A notice that keeps failing, for example at the rate limit, gets no extension. */
     private static final int FAILED_ATTEMPTS_MAX = 3;
 
-    /** The notices that can share a request. */
+    /** A queue of messages that can share a request. */
     private static final class Lane {
         final Deque<PendingNotice> ready = new ArrayDeque<>();
         final List<Request> underWay = new ArrayList<>();
@@ -75,7 +76,11 @@ public final class Outbox {
         }
     }
 
-    /** @param ends the times at which the announcements expire, by their numbers */
+    /**
+     * One request to the leader, with the messages that it carries.
+     *
+     * @param ends the times at which the announcements expire, by their numbers
+     */
     private record Request(
             Lane lane,
             long term,

@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongConsumer;
 
-/** An eviction that this instance sends as a notice. For a put, it also checks that no other change has come first. */
+/**
+ * An eviction that this instance sends to the others through the leader, without the Raft log. For a put, it also checks that no other
+ * change has come first.
+ */
 public final class OwnChange {
     final LeasedValues cache;
 

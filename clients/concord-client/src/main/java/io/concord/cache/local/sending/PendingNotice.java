@@ -13,7 +13,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/** A notice on its way through the {@link Outbox}. */
+/** An eviction message that waits in the {@link Outbox} for the leader's confirmation. */
 final class PendingNotice {
     /** Completes with the term of the leader that has confirmed it, or with {@link Outbox#REFUSED}. Fails at the timeout. */
     final CompletableFuture<Long> confirmed = new CompletableFuture<>();

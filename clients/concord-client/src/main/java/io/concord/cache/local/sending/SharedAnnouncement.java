@@ -11,8 +11,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Saves a busy writer the request before each commit. Its transactions share one announcement, by which the leader clears their caches if the
- * writer dies. A commit that outlasts this clear is covered by the next one, a minute later. Thread-safe.
+ * Saves an instance that commits often the request to the leader before each commit. Its transactions share one announcement, which
+ * tells the leader to clear their caches if the instance dies. A commit that outlasts this clear is covered by the next one, a minute
+ * later. Thread-safe.
  */
 final class SharedAnnouncement {
     private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -33,7 +34,10 @@ final class SharedAnnouncement {
     private boolean isBeginning;
     private long busyNanos;
 
-    /** One announcement. Its users are the transactions that rely on it, and this class until it retires the announcement. */
+    /**
+     * One standing request that the leader clear some caches if this instance dies, with a count of its users. The users are the
+     * transactions that rely on this announcement, and the enclosing class until it retires the announcement.
+     */
     private final class Use {
         private final Announced announced;
         private final long beganNanos;
@@ -55,7 +59,7 @@ final class SharedAnnouncement {
         }
     }
 
-    /** One transaction that relies on the shared announcement. */
+    /** One transaction that sends no request before its commit, because it relies on a {@link Use}. */
     static final class Commit implements Relay.Announcement {
         private final Use use;
 

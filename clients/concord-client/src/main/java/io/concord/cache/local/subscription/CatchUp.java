@@ -20,8 +20,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves the calls that find no lease. A round subscribes their caches, and applies all invalidations up to its beginning. Callers
- * that arrive during a round share the next one. Thread-safe.
+ * Brings local caches up to date for calls that may not answer from memory, because the cache has no valid lease. One round of
+ * requests subscribes their caches, and applies all invalidations up to its beginning. Callers that arrive during a round share the
+ * next one. Thread-safe.
  */
 public final class CatchUp {
     private static final CompletableFuture<Boolean> DONE = CompletableFuture.completedFuture(true);
@@ -29,7 +30,11 @@ public final class CatchUp {
     /** A round is repeated if it has met a dismissal, an old leader or a recovery. */
     private static final int ATTEMPTS_MAX = 4;
 
-    /** @param cache null for all subscribed ones */
+    /**
+     * A call that waits until its cache is up to date.
+     *
+     * @param cache null for all subscribed ones
+     */
     private record Waiter(@Nullable LeasedValues cache, CompletableFuture<Proof> proof, boolean isAlone) {}
 
     private final Subscriber subscriber;
@@ -151,7 +156,7 @@ public final class CatchUp {
         return new CompletionException(Failures.cause(failure));
     }
 
-    /** Its steps run one after the other. */
+    /** One update of the caches of some waiting calls. Its steps run one after the other. */
     private final class Round {
         private final List<LeasedValues> wanted;
         private final boolean isForAll;

@@ -17,7 +17,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 
-/** Adds caches to a subscriber. One request adds all that are new or in use. Only one call at a time may be under way. */
+/**
+ * Registers local caches with the cluster, so that this instance receives their invalidations. One request adds all that are new or in
+ * use. Only one call at a time may be under way.
+ */
 final class Joins {
     private static final System.Logger LOG = LeasedValues.LOG;
     private static final CompletableFuture<Boolean> DONE = CompletableFuture.completedFuture(true);

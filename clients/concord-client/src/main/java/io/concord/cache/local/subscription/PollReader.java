@@ -24,8 +24,8 @@ import java.util.function.LongUnaryOperator;
 import java.util.function.Predicate;
 
 /**
- * Applies the cluster's answers to the open caches of one connection. Answers may be repeated, and may overtake each other. All
- * notices of one answer get the same {@linkplain StoreConnection#tick tick}. Not thread-safe.
+ * Applies the invalidations in the cluster's answers to the open local caches of one connection. Answers may be repeated, and may
+ * overtake each other. All notices of one answer get the same {@linkplain StoreConnection#tick tick}. Not thread-safe.
  */
 public final class PollReader {
     private static final int TICKS_MAX = 1_024;
@@ -265,7 +265,10 @@ public final class PollReader {
                 : stamp;
     }
 
-    /** The tick of one answer. It is taken only if it is needed. */
+    /**
+     * The number that orders the invalidations of one answer among all others in this instance. This tick is taken only if it is
+     * needed.
+     */
     private final class Tick implements LongSupplier {
         private long stamp;
 

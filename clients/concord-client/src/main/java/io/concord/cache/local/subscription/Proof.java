@@ -1,7 +1,8 @@
 package io.concord.cache.local.subscription;
 
 /**
- * The result of a linearizable request for a call without a lease.
+ * Tells whether a call may use the local values after a linearizable request to the cluster. A call without a lease needs such a
+ * request.
  *
  * @param term that of a leader after the call began; 0 if the cluster has no notices
  * @param isValid whether the call may use the values

@@ -27,8 +27,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when a client renews, confirms and leaves, and grants the lease of its caches. It has no thread and no clock. After it
- * has left, only a call of the application lets it join again. Not thread-safe.
+ * The state machine that decides when a client sends heartbeats, confirms invalidations and unsubscribes. It also grants the lease of
+ * the client's caches, which the heartbeats renew. It has no thread and no clock. After it has left, only a call of the application
+ * lets it join again. Not thread-safe.
  *
  * <p>A cache first <i>joins</i> in the log, so that writers wait for it. Then it catches up, and shares the lease.
  */

@@ -2,9 +2,15 @@ package io.concord.cache.local.values;
 
 import io.concord.core.operation.Position;
 
-/** The cluster's state of one local cache, as far as this instance has applied it. Changed under the lock of the {@code Subscriber}. */
+/**
+ * Records how far one local cache has applied the cluster's invalidations, and how the cluster takes its evictions. Changed under the
+ * lock of the {@code Subscriber}.
+ */
 public final class CacheCursor {
-    /** How the cluster takes the evictions of a cache. */
+    /**
+     * Whether the evictions of a cache go through the Raft log ({@code LOGGED}), or only through the leader's memory
+     * ({@code RELAYED}).
+     */
     public enum Mode {
         UNKNOWN,
         /** The cluster records none, until the cache is opened. */

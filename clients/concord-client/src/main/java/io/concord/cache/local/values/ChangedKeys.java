@@ -10,7 +10,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
-/** Tells when the keys of one local cache were last invalidated, and which ones are announced. Any thread reads; one at a time writes. */
+/**
+ * Tells when the keys of one local cache were last invalidated, and which keys a writer is about to change. The writer has announced
+ * those keys before its commit. Any thread reads; one at a time writes.
+ */
 public final class ChangedKeys {
     /** Stands for all keys among the announced fingerprints. */
     static final long ALL = Long.MAX_VALUE;

@@ -8,8 +8,8 @@ import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the entries that have a fingerprint. It is a hash table with linear probing, because the JDK's map would take 80 bytes for
- * each entry. Guarded by the lock of its map.
+ * Finds local entries by the 32-bit hash of a key or tag (the <i>fingerprint</i>), which an invalidation carries instead of the key.
+ * It is a hash table with linear probing, because the JDK's map would take 80 bytes for each entry. Guarded by the lock of its map.
  */
 final class FingerprintIndex {
     private static final int FIRST_CAPACITY = 16;

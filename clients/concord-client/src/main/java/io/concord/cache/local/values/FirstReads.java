@@ -5,8 +5,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys that calls have read before their cache has first caught up. Only the first read of a key may go without a lease, because
- * a later read could share a load that is stale by then. Thread-safe.
+ * The keys that calls have read in a new cache, before it has first fetched its invalidations from the cluster. Only the first read of
+ * a key may go without a lease, because a later read could share a load that is stale by then. Thread-safe.
  */
 public final class FirstReads {
     private static final int KEYS_MAX = 4_096;

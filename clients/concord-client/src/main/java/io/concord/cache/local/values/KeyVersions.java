@@ -9,9 +9,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets an instance notice that another one evicts keys whose classes it does not have, as in a rolling deployment. Such an eviction
- * has a name that no key has here. So a change also invalidates <i>version keys</i>: absent keys that stand for the version of its key's
- * classes. The cluster reports only fingerprints, so their high half marks a version key, and their low half tells the version.
+ * Lets an instance detect that another one evicts keys whose classes it does not have, as in a rolling deployment. Such an eviction
+ * has a name that no key has here. So a change also invalidates <i>version keys</i>: absent keys that stand for the version of its
+ * key's classes. The cluster reports only fingerprints, so their high half marks a version key, and their low half tells the version.
  *
  * <p>One in 65,536 other keys looks like a version key, which costs misses. A version has two of them, because it must not look like
  * a known one. One object serves one key prefix of a cache. Thread-safe.

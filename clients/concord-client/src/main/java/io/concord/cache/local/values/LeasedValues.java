@@ -29,8 +29,27 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The values of one cache in this instance, with the invalidations and the lease that make them valid. Stamps are those of {@link
- * io.concord.transport.StoreConnection#stamp}. Thread-safe; the subscriber invalidates under its lock.
+ * The local values of one cache, and the record of its evicted keys. The instance may return a value without a request only within
+ * two seconds of its last heartbeat. Two mechanisms keep the values from becoming stale.
+ *
+ * <p>An instance might not hear of an eviction. So it answers from memory only while it has a <i>lease</i>, which its heartbeat to the
+ * leader renews every 500 ms. A writer waits until each instance has confirmed the eviction or has lost its lease. A read therefore
+ * checks {@link #isLeased} before it looks into the {@link LocalMap}. Without a lease, the call asks the cluster first. Only a cache
+ * that is set to serve stale values in an outage answers without either.
+ *
+ * <p>A slow load might store its value after the eviction. So each load carries a <i>stamp</i>: a rising number that tells which
+ * invalidations the instance had applied when the load began. {@link #keep} refuses the value if {@link ChangedKeys} has a later
+ * invalidation of its key or its tags. An invalidation names a key or a tag by a 32-bit hash, its <i>fingerprint</i>.
+ *
+ * <p>For example, instance B begins to load the price of item 7 with the stamp 40, and reads the old row. Instance A commits a new
+ * price, and evicts the key. B records that invalidation with the stamp 41, removes any value of the key, and only then advances its
+ * own stamp. When the load ends, {@code keep} refuses the old price. The caller still gets the method's result. The next load has the
+ * stamp 41, so its value is stored.
+ *
+ * <p>If an application builds a cache of one name twice, each of these caches has a {@code LocalMap}, and all maps get the
+ * invalidations. This class holds the earlier maps only weakly.
+ *
+ * <p>Stamps are those of {@link io.concord.transport.StoreConnection#stamp}. Thread-safe; the subscriber invalidates under its lock.
  */
 public final class LeasedValues implements NearCacheStatistics {
     /** The fingerprint that every change in the cache invalidates, except those of {@link #noteOwnChange}. */

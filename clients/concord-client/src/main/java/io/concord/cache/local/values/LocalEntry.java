@@ -47,7 +47,7 @@ public sealed class LocalEntry extends EvictionOrder.Item {
 
     private volatile @Nullable Extras extras;
 
-    /** Tests whether the value of an entry has a digest now. */
+    /** Tests whether the value of an entry now has a given hash of its content (a <i>digest</i>). */
     public interface Digests {
         boolean matches(LocalEntry entry, long digest);
     }

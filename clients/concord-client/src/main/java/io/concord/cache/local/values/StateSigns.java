@@ -11,8 +11,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out whether a local cache has the only copy of its data. It watches a sample of the keys that other instances have put, by their
- * fingerprints. Only a digest tells a put from an eviction, and Hibernate sends none. Thread-safe.
+ * Detects that the application keeps the only copy of some data, such as a counter, in a local cache. It watches a sample of the keys
+ * that other instances have put, by their fingerprints. Only a digest tells a put from an eviction, and Hibernate sends none.
+ * Thread-safe.
  */
 public final class StateSigns {
     private static final int KEYS_MAX = 256;

@@ -2,7 +2,10 @@ package io.concord.cache.local.values;
 
 import io.concord.core.operation.Position;
 
-/** The lease that all subscribed caches of a client share. Each subscription has its own, so a late answer cannot renew the next one. */
+/**
+ * The time until which a client may answer from its local caches without asking the cluster. All its subscribed caches share this
+ * lease. Each subscription has its own, so a late answer cannot renew the next one.
+ */
 public final class SubscriberLease {
     private static final long NONE = Long.MIN_VALUE;
 

@@ -6,7 +6,10 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** The heap that takes the place of the off-heap and disk tiers of several caches. The cache that uses most makes room. Thread-safe. */
+/**
+ * Limits the heap that several caches use in place of the off-heap and disk tiers in their configuration. The cache that uses most
+ * makes room. Thread-safe.
+ */
 final class TierBudget {
     // Justification: the managers of all files share one heap.
     static final TierBudget OF_HEAP = new TierBudget(TierSizes.budgetBytes());

@@ -1,5 +1,8 @@
 /**
- * The objects of one local cache in memory, with the invalidations and the lease that make them valid. These classes send no request.
+ * The objects of one local cache in memory, and the record of invalidated keys. These classes send no request. Begin with
+ * {@link io.concord.cache.local.values.LeasedValues}.
+ *
+ * <p>A <i>lease</i> here is an instance's right to answer from memory for two seconds after a heartbeat.
  */
 @NullMarked
 package io.concord.cache.local.values;
