@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.cache.interceptor.CacheOperationInvoker;
 import org.springframework.cache.support.NullValue;
 
-/** A call whose method returns a future. That ends for the caller only after the writes of the call. */
+/** A call of a cached method that returns a future. The caller's future completes only after the call's puts and evictions. */
 class AsynchronousCall extends MethodCall {
     private static final CompletableFuture<?> NO_WRITES = CompletableFuture.completedFuture(true);
 

@@ -18,7 +18,10 @@ import org.springframework.cache.annotation.AnnotationCacheOperationSource;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
-/** The {@link StoredTypes} of all methods of a bean's class. With them, an instance reads the puts of others before it has called a method. */
+/**
+ * The classes of the keys and values that all cached methods of a bean declare, see {@link StoredTypes}. With them, an instance reads the puts
+ * of others before it has called a method.
+ */
 record BeanTypes(Class<?> bean) implements Supplier<List<Type>> {
     private static final System.Logger LOG = System.getLogger(BeanTypes.class.getName());
 

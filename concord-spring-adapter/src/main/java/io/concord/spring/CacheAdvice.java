@@ -34,7 +34,7 @@ final class CacheAdvice implements MethodInterceptor {
     private volatile CachedMethod.@Nullable Source knownSource;
     private volatile @Nullable MethodInterceptor knownInterceptor;
 
-    /** The little that a hit must know about its method. */
+    /** The few facts about a cached method that a hit needs. */
     private record Known(Method method, @Nullable Class<?> target, boolean isAsynchronous, boolean onlyLoads) {}
 
     private CacheAdvice(Supplier<Object> spring, @Nullable BeanFactory beans) {

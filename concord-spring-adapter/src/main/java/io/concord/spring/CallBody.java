@@ -8,7 +8,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.ObjectUtils;
 
-/** The run of a method's body in one call, and the way of its result into the caches. */
+/** The state of one call of a cached method whose body runs: its result, and the puts and evictions that follow. */
 final class CallBody {
     final CallSnapshots snapshots;
 

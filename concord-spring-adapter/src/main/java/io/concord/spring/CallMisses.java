@@ -7,7 +7,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cache.support.NullValue;
 
-/** The reads of one call that returned no value, and the load that follows them. They tell which of the call's puts are loads. */
+/** The cache misses in one call of a cached method, and the load that follows them. They tell which of the call's puts store that load. */
 final class CallMisses {
     private final CachedMethod method;
     private final List<Miss> open = new ArrayList<>(1);
@@ -20,7 +20,11 @@ final class CallMisses {
     /** The tables of the result, if a cache follows them. */
     private volatile DatabaseFollower.@Nullable Basis basis;
 
-    /** @param snapshot of the key */
+    /**
+     * One read that has found no value.
+     *
+     * @param snapshot of the key
+     */
     record Miss(MethodCache cache, Object key, Supplier<@Nullable Object> snapshot, long stamp) {}
 
     CallMisses(CachedMethod method) {

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.cache.interceptor.SimpleKey;
 import org.springframework.core.annotation.MergedAnnotations;
 
-/** Keeps the arguments and the result of a call as they were, where the caller continues before the cache does. */
+/** Keeps copies of a cached method's arguments and result, because the caller may change them before the cache uses them. */
 final class CallSnapshots {
     private final @Nullable Object[] arguments;
     private final List<Argument> shared = new ArrayList<>(0);

@@ -7,8 +7,8 @@ import org.springframework.cache.transaction.TransactionAwareCacheDecorator;
 import org.springframework.cache.transaction.TransactionAwareCacheManagerProxy;
 
 /**
- * Replaces Spring's proxy, whose decorators hold keys and values that the application can change until the commit. Other caches than
- * Concord's keep those decorators. Not final, so that Spring can advise it.
+ * Replaces Spring's {@link TransactionAwareCacheManagerProxy}. The decorators of that proxy hold keys and values that the application can
+ * change until the commit. Other caches than Concord's keep those decorators. Not final, so that Spring can advise it.
  */
 class CommittingProxy extends TransactionAwareCacheManagerProxy {
     static final String REPLACED = "org.springframework.cache.transaction.TransactionAwareCacheManagerProxy";

@@ -73,7 +73,7 @@ public class ConcordJCacheManager extends JCacheCacheManager {
         return isTransactionAware() ? new CommittedWrites(new View(cache), cache, true) : new View(cache);
     }
 
-    /** Keeps the type that applications and Boot's meters expect. */
+    /** Presents a Concord cache as a {@link JCacheCache}, the type that applications and Boot's meters expect. */
     private static final class View extends JCacheCache {
         private final ConcordSpringCache cache;
 

@@ -37,7 +37,7 @@ public interface DatabaseFollower {
     }
 
     /**
-     * The reason for a miss.
+     * The reason why a cached result must not be used, so that the read is a miss.
      *
      * @param isFinal whether no later call may use the value either
      * @param table the one that has changed; empty for another reason

@@ -7,9 +7,9 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * Makes a call current again for the puts that a decorator delays until the commit, as Spring's {@code
- * TransactionAwareCacheManagerProxy} does. Otherwise a load would count as a change. Callbacks without an order run in the order of
- * their registration, so two of them enclose those of the decorator. Loaded only if spring-tx is present.
+ * Restores {@link MethodCall#current()} for the puts that a cache decorator delays until the commit. Spring's
+ * {@code TransactionAwareCacheManagerProxy} has such a decorator. Otherwise a load would count as a change. Callbacks without an order run in
+ * the order of their registration, so two of them enclose those of the decorator. Loaded only if spring-tx is present.
  */
 final class DelayedPuts implements TransactionSynchronization, ApplicationCallbacks.Own {
     /** The result that the puts store. */

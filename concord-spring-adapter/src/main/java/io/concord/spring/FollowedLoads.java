@@ -9,7 +9,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Records the loads of caches that follow their database, and knows the innermost one of each thread. */
+/**
+ * Records which tables a load reads, for a cache that evicts a result when one of its tables changes. Loads can nest, so this class knows the
+ * innermost one of each thread.
+ */
 final class FollowedLoads {
     private static final ThreadLocal<@Nullable Load> INNERMOST = new ThreadLocal<>();
 

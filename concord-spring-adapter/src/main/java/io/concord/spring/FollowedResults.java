@@ -18,8 +18,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cache that follows its database. It stores only values whose load was recorded, and checks their tables at each hit. So a change of
- * a table visits no entry.
+ * A cache that drops a result when a table that it was read from has changed. Such a cache <i>follows</i> its database. It stores only values
+ * whose load was recorded, and checks their tables at each hit. So a change of a table visits no entry.
  */
 // Justification: the stages complete with null for a miss.
 @SuppressWarnings("NullAway")
@@ -28,7 +28,7 @@ final class FollowedResults extends ForwardingCache {
     private final FollowedValues values;
     private final @Nullable Call call;
 
-    /** A call that wants to know whether such a cache has answered it. It learns that on its own thread. */
+    /** A method call that wants to know whether its hit came from a cache that checks tables. It learns that on its own thread. */
     interface Call {
         void followedHit();
     }

@@ -9,7 +9,10 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** Decides which values of a cache that follows its database are stored and used, and tells people about the others. Thread-safe. */
+/**
+ * Decides from the tables that a result was read from whether a cache may store and return it. It logs the reason if the result cannot be
+ * cached. {@link FollowedResults} is that cache. Thread-safe.
+ */
 final class FollowedValues {
     private static final System.Logger LOG = System.getLogger(FollowedValues.class.getName());
     private static final int LOGGED_MAX = 100;
@@ -20,7 +23,7 @@ final class FollowedValues {
     private final @Nullable HitVerifier verifier;
     private final Set<String> logged = ConcurrentHashMap.newKeySet();
 
-    /** A value as the cache stores it. */
+    /** A value and the tables that it was read from, as the cache stores them. */
     record Followed(Object value, Basis basis) implements DerivedValue {
         @Override
         public boolean isOutdated() {

@@ -11,7 +11,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cache.support.NullValue;
 
-/** A read that {@link CacheSettings#verify} has chosen. If it is a hit, the method runs as after a miss, and its result is compared. */
+/**
+ * Compares one cached value with a fresh result of its method. {@link CacheSettings#verify} chooses the read. If that read is a hit, the
+ * method runs as after a miss.
+ */
 final class HitCheck {
     private static final System.Logger LOG = System.getLogger(HitCheck.class.getName());
     private static final int CAUSES_MAX = 20;

@@ -7,7 +7,7 @@ import org.springframework.cache.interceptor.CacheEvictOperation;
 import org.springframework.cache.interceptor.CacheOperation;
 import org.springframework.cache.interceptor.CachePutOperation;
 
-/** A {@code CachePut} or {@code CacheEvict} that follows the body, in one call. */
+/** A {@code @CachePut} or {@code @CacheEvict} that takes effect after the method's body, in one call. */
 interface LateChange {
     /**
      * The result of a body.

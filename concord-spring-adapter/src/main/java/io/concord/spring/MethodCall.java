@@ -29,8 +29,29 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.cache.interceptor.CacheAspectSupport;
 
 /**
- * One call of a method with cache annotations. It is current on a thread while Spring's cache interceptor works for it there, and
- * not while the method's body runs. This lets a cache tell the put of a load from a {@code @CachePut}.
+ * One call of a method with cache annotations. Spring's {@code Cache} interface does not tell why it is called: {@code put} stores both the
+ * result of a {@code @Cacheable} method and that of a {@code @CachePut}. The first is a <i>load</i>, which leaves other instances alone. The
+ * second is a <i>change</i>, which must evict their stale values. This object gives the cache the missing context.
+ *
+ * <p>{@link CacheAdvice} creates it, and passes it to Spring's own interceptor as the invocation. The call is {@linkplain #current() current}
+ * on a thread while that interceptor works for it there. It is not current while the method's body runs, so a {@code put} in the body counts
+ * as the application's own.
+ *
+ * <p>For example, the application calls {@code price(7)}:
+ *
+ * <pre>
+ * &#64;Cacheable("prices")
+ * public Price price(long id) { ... }
+ * </pre>
+ *
+ * <p>Spring computes the key, and reads the {@link ConcordSpringCache}. After a miss, {@link CallMisses} keeps the cache's
+ * <i>stamp</i>, a rising number that tells which evictions this instance has applied. Spring then runs the body through {@link #proceed}, and
+ * calls {@code put}, sometimes on another thread. {@link Writes} finds the miss in the current call, and so knows that this put is a load. If
+ * another instance has evicted 7 since the stamp, the cache refuses the value. The caller gets the method's result in both cases.
+ *
+ * <p>A put without a miss is a change. If a method has both annotations, {@link LoadCondition} decides, and an unclear put counts as a change.
+ * {@link MethodTransaction} gives the changes to the method's own transaction. {@link AsynchronousCall} and its subclasses handle methods that
+ * return a future or a publisher, and Kotlin's suspending functions.
  *
  * <p>A hit needs only this object. {@link CallMisses}, {@link CallBody}, {@link MethodChanges} and {@link HitCheck} are created by the
  * calls that have their jobs. The steps of a call follow each other, even if they change threads.

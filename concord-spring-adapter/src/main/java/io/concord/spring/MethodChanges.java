@@ -20,7 +20,10 @@ import org.springframework.beans.BeanUtils;
 import org.springframework.cache.interceptor.CacheEvictOperation;
 import org.springframework.cache.interceptor.CacheInterceptor;
 
-/** The puts and evictions of one call, as a transaction within its body needs them. */
+/**
+ * The puts and evictions that the annotations ask for in one call of a method. A transaction that ends within the call uses this class to make
+ * them at its commit.
+ */
 final class MethodChanges {
     /** The call of the method. */
     interface Call extends MethodInvocation {

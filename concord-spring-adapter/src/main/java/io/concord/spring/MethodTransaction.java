@@ -21,9 +21,10 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.ObjectUtils;
 
 /**
- * Gives the changes of a method to the method's own transaction. By default, Spring's cache advice is the outer one, and would make them after
- * that transaction and its callbacks. Here they are announced before the commit, and evaluated right after it, because a flush can still change
- * the result. Used by the thread of the body. Loaded only if spring-tx is present.
+ * Makes the {@code @CachePut} and {@code @CacheEvict} of a {@code @Transactional} method a part of that method's transaction. By default,
+ * Spring's cache advice is the outer one, and would make these changes after that transaction and its callbacks. Here the cluster is told of
+ * them before the commit. They are evaluated right after it, because a flush can still change the result. Used by the thread of the body.
+ * Loaded only if spring-tx is present.
  */
 final class MethodTransaction implements CommitListeners.Listener {
     /** Half the life of an announcement. */

@@ -21,8 +21,9 @@ import reactor.core.scheduler.Schedulers;
 import reactor.util.context.Context;
 
 /**
- * An asynchronous call where Reactor is present. It is current in the operators that Spring puts between the body of a reactive
- * method and its caller.
+ * A call of a cached method that returns a {@code Mono} or {@code Flux}. Spring uses the cache later, in operators between the method's body
+ * and its caller, so this class restores {@link MethodCall#current()} there. If Reactor is present, calls that return a future use this class,
+ * too.
  */
 class ReactiveCall extends AsynchronousCall {
     private static final ReactiveAdapterRegistry ADAPTERS = ReactiveAdapterRegistry.getSharedInstance();
@@ -180,7 +181,10 @@ class ReactiveCall extends AsynchronousCall {
         };
     }
 
-    /** Changes the current call for each signal that passes: {@code above} towards the source, {@code below} away from it. */
+    /**
+     * A Reactor operator that sets {@link MethodCall#current()} for each signal that passes: {@code above} towards the source, {@code below}
+     * away from it.
+     */
     private record Boundary(
             CoreSubscriber<? super Object> next,
             @Nullable MethodCall above,

@@ -12,7 +12,10 @@ import org.springframework.util.CollectionUtils;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** Like {@link MethodTransaction}, for one subscription with a reactive transaction. Loaded only if spring-tx and Reactor are present. */
+/**
+ * Makes the {@code @CachePut} and {@code @CacheEvict} of a reactive method a part of that method's reactive transaction. It does for one
+ * subscription what {@link MethodTransaction} does for a thread. Loaded only if spring-tx and Reactor are present.
+ */
 final class ReactiveMethodTransaction implements ReactiveTransactions.Owner {
     private final MethodChanges changes;
     private final List<RuntimeException> failures = new ArrayList<>(0);

@@ -6,7 +6,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Warns once for each cache whose settings may be meant for another one, which has none. Thread-safe. */
+/**
+ * Warns if a cache has no settings, but a similar name has some, such as {@code user-names} for {@code userNames}. It warns once for each
+ * configured name. Thread-safe.
+ */
 final class SimilarNames {
     private static final System.Logger LOG = System.getLogger(SimilarNames.class.getName());
     private static final List<String> SEPARATORS = List.of(":", "#", "@", "|", "/");

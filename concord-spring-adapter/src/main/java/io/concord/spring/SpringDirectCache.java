@@ -13,7 +13,10 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Gives a cache that the application has built the rules for direct calls of a Spring cache. */
+/**
+ * Lets a cache that the application has built itself, as with Caffeine's builder, take part in Spring's transactions. Its calls follow the
+ * same rules as the application's own calls of a Spring cache.
+ */
 record SpringDirectCache(ConcordSpringCache cache) implements DirectCache {
     @Override
     public EngineCache engine() {

@@ -12,8 +12,9 @@ import org.springframework.transaction.interceptor.TransactionInterceptor;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Lets a call see its body from inside the method's transaction. All advice keeps its order. Spring has no public way to that place, so this
- * class reads the position of a call in its chain of interceptors. Loaded only if spring-tx is present.
+ * Runs an interceptor inside Spring's transaction advice, so that it sees the method's result before the commit. All advice keeps its order.
+ * Spring has no public way to that place, so this class reads the position of a call in its chain of interceptors. Loaded only if spring-tx is
+ * present.
  */
 final class TransactionAdvice {
     private static final @Nullable Field CHAIN = field("interceptorsAndDynamicMethodMatchers");

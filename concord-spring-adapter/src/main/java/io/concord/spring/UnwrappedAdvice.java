@@ -16,7 +16,10 @@ import org.springframework.cache.interceptor.CachePutOperation;
 import org.springframework.cache.interceptor.CacheableOperation;
 import org.springframework.util.ReflectionUtils;
 
-/** Recognizes Spring's cache advice on the stack where it has no {@link MethodCall}. Warns once, and tells its loads from changes. */
+/**
+ * Recognizes Spring's cache advice on the stack where Concord could not wrap it, as with AspectJ. Such a call has no {@link MethodCall}. This
+ * class warns once, and tells the put of a {@code @Cacheable} from that of a {@code @CachePut}.
+ */
 final class UnwrappedAdvice {
     private static final System.Logger LOG = System.getLogger(UnwrappedAdvice.class.getName());
 

@@ -11,7 +11,11 @@ import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 
-/** The open announcements of one call or transaction, by their relays. Thread-safe. */
+/**
+ * The messages by which one call or transaction has told the cluster of its coming evictions. If this instance dies before it ends such an
+ * <i>announcement</i>, the leader evicts the keys in its place. The open ones are grouped by the {@link Relay} that has sent them.
+ * Thread-safe.
+ */
 final class Announcements {
     private final Map<Relay, List<Announcement>> open = new LinkedHashMap<>();
     private final boolean blocks;

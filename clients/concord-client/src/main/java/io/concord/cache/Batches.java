@@ -14,8 +14,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends evictions so that the cluster applies them at one instant. No reader can then build an evicted page from a price that is
- * not evicted yet. A recall of a lent entry, or a limit, can split a batch. The caller must then send it again.
+ * Sends evictions so that the cluster applies them at one instant. No reader can then build an evicted page from a price that is not evicted
+ * yet. A limit can split a batch, and so can an entry that the cluster must first recall from a near cache. The caller must then send it
+ * again.
  */
 final class Batches {
     /** Leaves room in the connection's batch for the version keys of local values. */
@@ -27,7 +28,9 @@ final class Batches {
     private Batches() {}
 
     /**
-     * @param needsLog whether it cannot be a notice, even in a relayed cache
+     * One eviction of a batch.
+     *
+     * @param needsLog whether it must go through the Raft log, even if the other evictions of its cache bypass the log
      * @param request must start its write on the calling thread
      */
     record Eviction(Backend store, Scope scope, boolean needsLog, Supplier<CompletionStage<?>> request) {

@@ -13,7 +13,10 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The change of an entry, a tag or a whole cache. In a batch, a put is an eviction; it stores its value afterwards. */
+/**
+ * One put, eviction or clear by the application. It concerns an entry, all entries with a tag, or a whole cache. In a batch, a put is an
+ * eviction; it stores its value afterwards.
+ */
 public final class CacheChange {
     final CacheState cache;
     public final Scope scope;

@@ -39,7 +39,10 @@ import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/** Assembles the engine for one cache. Each adapter gets its own {@link EngineCache}; those with local values share them. Thread-safe. */
+/**
+ * Assembles the objects that read, load and evict the entries of one cache. Each adapter of a framework gets its own {@link EngineCache};
+ * those with local values share the values. Thread-safe.
+ */
 public final class CacheEngine {
     private final ConcordCache<?, ?> cache;
     private final CacheEntries<?, ?> entries;
@@ -111,7 +114,7 @@ public final class CacheEngine {
         return new EngineParts.Opened(new CacheFacade(parts, policy), parts.stores());
     }
 
-    /** Reads shared entries that the adapter has named, and loads the missing ones. */
+    /** Reads entries from the cluster by keys that the adapter has already encoded, and loads the missing ones. */
     public interface EntryLoads {
         <K, V> CompletionStage<Map<K, V>> getAll(Map<K, Key> names, @Nullable Type resultType, BulkRead<K, V> read);
     }

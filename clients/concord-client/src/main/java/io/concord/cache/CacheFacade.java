@@ -44,7 +44,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The class through which each adapter reads and changes one cache.
+ * The entry point through which Spring, CDI and the other frameworks read and change one cache.
  *
  * <p>For example, {@code get(7L, loader)} first looks into this instance's memory. A hit ends there, without a lock or a request. After a
  * miss, {@link Loads} lets one caller run its loader. All changes go to {@link TransactionalCall}, which applies the rules of the caller's
@@ -67,7 +67,7 @@ final class CacheFacade implements EngineCache {
     record Parts(EngineParts stores, ValueSwitch values, Loads loads, CacheSetup setup, OtherSpellings spellings) {}
 
     /**
-     * The choices of one view.
+     * The options that differ between the facades of one cache.
      *
      * @param waitNanos the longest wait for the loads of other callers
      */

@@ -26,8 +26,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The changes of one call or transaction. It keeps the last change of each entry, answers the transaction's own reads, and sends
- * the changes together. Spring and CDI fill it through {@link TransactionalCall}, and Hibernate directly. Thread-safe.
+ * The puts, evictions and clears that one call or transaction has made. It keeps the last change of each entry, answers the transaction's own
+ * reads, and sends the changes together. Spring and CDI fill it through {@link TransactionalCall}, and Hibernate directly. Thread-safe.
  */
 public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches {
     /** A transaction with more changes or loads than this clears the cache instead of remembering more keys. */
@@ -61,10 +61,14 @@ public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches 
 
     private record Target(CacheState cache, Scope scope) {}
 
-    /** @param identity see {@link EntrySlot#identity} */
+    /**
+     * Identifies an entry that the transaction has loaded.
+     *
+     * @param identity see {@link EntrySlot#identity}
+     */
     private record Loaded(CacheState cache, Object identity) {}
 
-    /** A value that only this transaction may use, until its key changes after the stamp. */
+    /** A loaded value that only this transaction may use, until its key changes. The stamp tells which changes preceded the load. */
     record Load(Held value, long stamp) {}
 
     /**

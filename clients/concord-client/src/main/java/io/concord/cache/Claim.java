@@ -10,7 +10,10 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
-/** One call's claim to load a key for all instances. The read itself asks for it. Claims are not renewed, and a change of the key ends them. */
+/**
+ * A short lock in the cluster that lets one call load a missing key for all instances. The read itself asks for this <i>claim</i>. Claims are
+ * not renewed, and a change of the key ends them.
+ */
 final class Claim {
     static final long NANOS = TimeUnit.SECONDS.toNanos(10);
 

@@ -9,7 +9,10 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** One transaction's wait for its announcements. Immutable. */
+/**
+ * One transaction's wait, before its commit, until the cluster knows which keys the transaction will evict. Those messages are its
+ * {@link Announcements}. Immutable.
+ */
 record CommitWait(CompletionStage<?> arrived, @Nullable CacheState strictest) {
     static final CommitWait NONE = new CommitWait(Stages.DONE, null);
 

@@ -19,8 +19,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The way of some changes to the cluster: one batch of evictions, and then the values of the puts. Before a commit, the changes of
- * relayed caches are only announced.
+ * Sends a group of cache changes to the cluster: one batch of evictions, and then the values of the puts. A cache whose evictions bypass the
+ * Raft log is <i>relayed</i>. Before a commit, its changes are only announced, see {@link Announcements}.
  */
 final class Delivery {
     private final List<CacheChange> changes;

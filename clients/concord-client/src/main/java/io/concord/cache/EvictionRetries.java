@@ -37,7 +37,11 @@ public final class EvictionRetries {
     private List<Eviction> due = List.of();
     private int attemptsLeft;
 
-    /** @param failure identifies one failure, so that an eviction settles only the failures before it */
+    /**
+     * An eviction that must be resent.
+     *
+     * @param failure identifies one failure, so that an eviction settles only the failures before it
+     */
     private record Eviction(Backend store, Scope scope, boolean wasReported, Object failure) {
         CompletionStage<?> send() {
             return wasReported ? store.discard(scope) : store.discardWithPuts(scope);

@@ -14,8 +14,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /**
- * The entries that a change with {@code preset=shared} removes beside that of its own key, see {@link KeySpellings}. An eviction removes
- * them all. A put removes only loads, because a released program may use {@code 7L} and {@code "7"} for different puts.
+ * Removes the entries whose keys have the same text as a changed key but another type, such as {@code "7"} for {@code 7L}. It applies only
+ * with {@code preset=shared}, see {@link KeySpellings}. An eviction removes them all. A put removes only loads, because a released program may
+ * use {@code 7L} and {@code "7"} for different puts.
  */
 record OtherSpellings(ClusterBackend cluster, KeySpellings spellings) {
     /** Excludes a cache with a {@code CacheWriter}, because these removals would bypass it. */

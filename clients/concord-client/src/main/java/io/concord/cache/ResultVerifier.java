@@ -22,7 +22,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The verifier of one cache. The wait excuses a change whose eviction is still on its way. The second run excuses fields such as
+ * Finds wrong values in one cache, by comparing a sample of its hits with fresh results of the method. It reports a difference only if a
+ * second run confirms it after a wait. The wait excuses a change whose eviction is still on its way. The second run excuses fields such as
  * timestamps, which differ in each run.
  */
 final class ResultVerifier implements HitVerifier {

@@ -9,7 +9,10 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** One refresh from its claim to its end. Its value is stored like that of any load, in the transaction of the caller that has claimed it. */
+/**
+ * One reload of a value that is older than {@code refresh-after}. It lasts from the moment at which a caller claims the reload until its end.
+ * Its value is stored like that of any load, in the transaction of that caller.
+ */
 final class RunningRefresh implements Refresh {
     private final RefreshClaim claim;
     private final EngineCache cache;

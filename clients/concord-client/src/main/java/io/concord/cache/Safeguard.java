@@ -1,6 +1,6 @@
 package io.concord.cache;
 
-/** Rules of cached methods that the simulation switches off, to show that it finds the fault. A real client has all of them. */
+/** The rules against stale values that a simulation test can switch off, to show that it finds the fault. A real client has all of them. */
 enum Safeguard {
     /** A loaded value is stored with the stamp from before its load. */
     STAMP_BEFORE_LOAD,

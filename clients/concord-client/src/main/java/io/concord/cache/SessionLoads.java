@@ -6,8 +6,9 @@ import io.concord.jcache.api.CacheTransaction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the loads that a cache has refused because their {@link DatabaseSession} is older than the last change of their key. Only that session
- * gets them: its next load would read the same entities.
+ * Keeps loaded values for the one database session, such as an {@code EntityManager}, that has read them. The cache has refused them, because
+ * that {@link DatabaseSession} is older than the last change of their key. Only that session gets them: its next load would read the same
+ * entities.
  */
 final class SessionLoads {
     private static final int LOADS_MAX = 1_000;

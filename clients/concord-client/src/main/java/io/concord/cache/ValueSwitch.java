@@ -13,7 +13,10 @@ import io.concord.jcache.api.LocalState;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Chooses between local and shared values. A cache with {@code values=local} shares them while the cluster is below format level 4. */
+/**
+ * Chooses where a cache keeps its values: in this instance's memory (local), or in the cluster (shared). A cache with {@code values=local}
+ * shares them while the cluster is below format level 4.
+ */
 final class ValueSwitch {
     private final SharedValues shared;
     private final @Nullable LocalBackend entries;

@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
  * @param left the time limit, if it is shorter than that of the connection
  * @param waiter completes the operation's stage in place of a callback thread. The connection's reader calls it, so it must only queue
  *     the task
- * @param trustsClocks whether a leader may answer a read under its lease, without asking a majority
+ * @param trustsClocks whether a leader may answer a read without asking a majority, because its clock shows that no other member
+ *     can be the leader yet
  * @param inBackground whether no caller waits for a fill, so that it may wait for further fills
  */
 public record Handling(Duration left, @Nullable Executor waiter, boolean trustsClocks, boolean inBackground) {

@@ -9,9 +9,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Notices within a lease that a gateway has silently dropped the open connections. An endpoint that is silent while batches wait gets
- * an empty batch, first in the usual way and then on a new connection. If only the new connection answers, the client replaces all
- * connections. A slow member, an outage or a failure of DNS replaces none. Thread-safe.
+ * Detects that a gateway has silently dropped the open connections. It does so within the two seconds for which an instance may answer from
+ * its memory. An endpoint that is silent while batches wait gets an empty batch, first in the usual way and then on a new connection. If only
+ * the new connection answers, the client replaces all connections. A slow member, an outage or a failure of DNS replaces none. Thread-safe.
  */
 final class SilenceWatch {
     /** Longer than the time between two renewals, so a healthy subscriber sends nothing extra. */

@@ -172,6 +172,7 @@ final class StandingConnection {
                 token = current;
                 newToken = current.orElse("");
             }
+            // The subprotocol is named after the leader's Raft lease for reads, not after a lease of the store.
             var request = new ConnectionRequest(
                     number,
                     post.timeoutMillis(),

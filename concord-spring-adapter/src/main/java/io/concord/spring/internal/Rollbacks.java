@@ -3,7 +3,7 @@ package io.concord.spring.internal;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Carries the news that a transaction wrote nothing, from concord-jdbc to the caches. Both see its rollback on the same thread. */
+/** Lets concord-jdbc tell the caches that a transaction wrote nothing before its rollback. Both see its rollback on the same thread. */
 public final class Rollbacks {
     private static final ThreadLocal<@Nullable Runnable> ASKING = new ThreadLocal<>();
 

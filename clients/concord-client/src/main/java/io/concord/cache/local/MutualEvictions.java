@@ -13,8 +13,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * Warns if the direct puts of several instances keep evicting each other. Each such put has a digest, so that the other instances keep an
- * equal value. So the cause is that the values differ, or cannot be compared. Thread-safe.
+ * Warns if several instances of the application keep evicting each other's value by calling {@code put} for the same key. Each such put sends
+ * a hash of its value, the <i>digest</i>, so that the other instances keep an equal value. So the cause is that the values differ, or cannot
+ * be compared. Thread-safe.
  */
 final class MutualEvictions {
     private static final int KEYS_MAX = 256;

@@ -12,8 +12,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 /**
- * Tracks whether the cluster is unavailable to the caches of one manager. A refused token counts, too. An outage lasts from the first operation that fails for
- * this reason until the cluster answers a probe or grants a lease, and is logged once. For adapters of frameworks; thread-safe.
+ * Tracks whether the cluster is unavailable to the caches of one manager. A refused token counts, too. An outage lasts from the first
+ * operation that fails for this reason until the cluster answers a probe or the heartbeat of a cache with local values, and is logged once.
+ * For adapters of frameworks; thread-safe.
  */
 public final class Outage {
     private static final System.Logger LOG = System.getLogger(Outage.class.getName());

@@ -7,8 +7,8 @@ import org.springframework.transaction.TransactionExecutionListener;
 import org.springframework.transaction.support.TransactionSynchronization;
 
 /**
- * Recognizes the callbacks that run after a commit or rollback, and can tell another instance of it. They must follow the wait for the
- * evictions. Loaded only if spring-tx is present.
+ * Recognizes the application's callbacks that run after a commit or rollback. Such a callback can tell another instance of the outcome. They
+ * must follow the wait for the evictions. Loaded only if spring-tx is present.
  */
 public final class ApplicationCallbacks {
     /** The callbacks in these packages only release connections and sessions. The callbacks of JMS, AMQP and Kafka look alike, but they send messages. */

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Tells the running calls of a thread that a transaction within their bodies has begun, or is about to commit. */
+/** Tells the cached methods that are running on a thread that a transaction has begun within them, or is about to commit. */
 public final class CommitListeners {
 
     private static final ThreadLocal<@Nullable CommitListeners> INNERMOST = new ThreadLocal<>();

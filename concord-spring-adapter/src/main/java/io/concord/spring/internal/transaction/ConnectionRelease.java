@@ -15,9 +15,9 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Runs a wait after a transaction's connection is back in its pool, and before the manager's {@code commit} or {@code rollback}
- * returns. Spring has no callback there, and those methods are final. So each kind of manager needs its own way. Loaded only if
- * spring-tx is present.
+ * Lets a transaction wait for its evictions after its connection is back in the pool. The wait ends before the manager's {@code commit} or
+ * {@code rollback} returns. Spring has no callback there, and those methods are final. So each kind of manager needs its own way. Loaded only
+ * if spring-tx is present.
  */
 final class ConnectionRelease {
     private static final String JDBC = "org.springframework.jdbc.datasource.DataSourceTransactionManager";
@@ -68,7 +68,7 @@ final class ConnectionRelease {
         }
     }
 
-    /** The last step of the manager's cleanup clears the holder of the connection. */
+    /** Gives the JDBC manager a connection holder that waits when it is cleared, which is the last step of its cleanup. */
     private static final class Jdbc {
         static void afterCleanup(Object transaction, Runnable wait) {
             var jdbc = (JdbcTransactionObjectSupport) transaction;

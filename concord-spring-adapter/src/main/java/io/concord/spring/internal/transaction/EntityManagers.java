@@ -13,15 +13,15 @@ import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * Notes in each {@code EntityManager} when it was opened. It returns entities of that age, also outside of a transaction. Loaded
- * only if spring-orm and JPA are present.
+ * Records in a property of each {@code EntityManager} when it was opened. It returns entities of that age, also outside of a transaction.
+ * Loaded only if spring-orm and JPA are present.
  *
  * @param given the application's own initializer
  */
 record EntityManagers(@Nullable Consumer<EntityManager> given) implements Consumer<EntityManager> {
     private static final String OPENED = "io.concord.opened";
 
-    /** The value of that property. Hibernate accepts only serializable ones. */
+    /** The time at which an {@code EntityManager} was opened, as the value of its property. Hibernate accepts only serializable values. */
     static final class Opened implements Serializable {
         private static final long serialVersionUID = 1;
 

@@ -10,9 +10,9 @@ import org.springframework.transaction.support.DefaultTransactionStatus;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * The waits for the changes that one transaction has sent at its end. A dead instance makes them take seconds, so they follow the
- * {@link ConnectionRelease}, unless the transaction has {@link ApplicationCallbacks}. Used by one thread at a time. Loaded only if
- * spring-tx is present.
+ * Decides when a transaction waits until all instances have applied the evictions that it has sent at its end. A dead instance makes these
+ * waits take seconds, so they follow the {@link ConnectionRelease}, unless the transaction has {@link ApplicationCallbacks}. Used by one
+ * thread at a time. Loaded only if spring-tx is present.
  */
 public final class EvictionWaits {
     /** Applications configure the logger by this name. */
@@ -29,7 +29,11 @@ public final class EvictionWaits {
     /** Null until the database commits or rolls back, and for a manager that does not report that. */
     private @Nullable Ending ending;
 
-    /** @param ofRollback the synchronizations, which Spring forgets before it reports a rollback to them; null for a commit */
+    /**
+     * A transaction that the database is committing or rolling back.
+     *
+     * @param ofRollback the synchronizations, which Spring forgets before it reports a rollback to them; null for a commit
+     */
     private record Ending(
             ConfigurableTransactionManager manager,
             DefaultTransactionStatus status,

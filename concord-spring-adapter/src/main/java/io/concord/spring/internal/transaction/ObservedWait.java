@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 
 /**
- * Reports a caller's wait for its changes as an observation of Micrometer, whose API comes with spring-context.
+ * Reports how long a caller waits for its puts and evictions, as an observation of Micrometer. That API comes with spring-context.
  *
  * @param cache the value of the tag {@code cache}
  * @param isLocal whether all changed caches have local values
@@ -23,7 +23,7 @@ public record ObservedWait(ObservationRegistry registry, String cache, boolean i
     /** A list of the names would make a timer for each combination. */
     private static final String SEVERAL_CACHES = "*";
 
-    /** The policy of a cache implements this. */
+    /** Provides the observation for one cache. The cache's policy implements it. */
     public interface Source {
         ObservedWait observedWait();
     }

@@ -18,8 +18,8 @@ import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
 /**
- * Sends the changes of all calls again when their reactive transaction ends. They also act at once: Spring reads a cache before a
- * subscription shows its transaction. Loaded only if spring-tx and Reactor are present.
+ * Repeats the puts and evictions of all cached methods in a reactive transaction when that transaction ends. They also act at once: Spring
+ * reads a cache before a subscription shows its transaction. Loaded only if spring-tx and Reactor are present.
  */
 public final class ReactiveTransactions implements TransactionSynchronization, Ordered {
     /** The call whose method has begun the transaction. */

@@ -4,7 +4,7 @@ import io.concord.spi.Failures;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 
-/** Helpers for the client's stages. Stages that depend on others wrap their failures. */
+/** Helpers for the {@code CompletionStage}s that the client returns. Stages that depend on others wrap their failures. */
 public final class Stages {
     private Stages() {}
 

@@ -20,7 +20,8 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import org.springframework.util.ClassUtils;
 
 /**
- * Gives each of Spring's transactions a {@link CacheTransaction} and the time of its start. Loaded only if spring-tx is present.
+ * Records for each of Spring's transactions when it began, and its changes to caches in a {@link CacheTransaction}. Loaded only if spring-tx
+ * is present.
  *
  * <p>Inside a JTA transaction that it has not begun, Spring reports a commit when its own method returns. It reports the real end
  * later. The changes are then sent both times.
