@@ -5,7 +5,6 @@ import io.concord.jcache.api.CachedResults;
 import io.concord.spi.Failures;
 import io.concord.spring.internal.transaction.DatabaseWork;
 import io.concord.spring.internal.transaction.ObservedWait;
-import io.concord.spring.internal.transaction.Stages;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -270,7 +269,7 @@ class AsynchronousCall extends MethodCall {
                 begun.handleAsync(
                         (done, failure) -> {
                             if (failure != null) {
-                                failed.accept(Stages.unchecked(Failures.cause(failure)));
+                                failed.accept(Failures.unchecked(Failures.cause(failure)));
                             }
                             return true;
                         },

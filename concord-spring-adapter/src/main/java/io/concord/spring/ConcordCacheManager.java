@@ -8,12 +8,12 @@ import io.concord.jcache.api.CachedResults;
 import io.concord.jcache.api.ConcordCacheException;
 import io.concord.jcache.api.ConcordCaches;
 import io.concord.jcache.api.Outage;
+import io.concord.spi.Failures;
 import io.concord.spi.Suspendable;
 import io.concord.spring.internal.ManagerBeans;
 import io.concord.spring.internal.transaction.CallTransaction;
 import io.concord.spring.internal.transaction.DatabaseWork;
 import io.concord.spring.internal.transaction.ObservedWait;
-import io.concord.spring.internal.transaction.Stages;
 import io.concord.spring.internal.transaction.Transactions;
 import java.net.URI;
 import java.util.Collection;
@@ -305,7 +305,8 @@ public class ConcordCacheManager extends AbstractTransactionSupportingCacheManag
         try {
             return given.observations.waitForTag().get(() -> {
                 awaitAll(opened, CachedResults::beforeTagEviction);
-                return Stages.join(getCacheManager().unwrap(ConcordCaches.class).evictTagAsync(tag));
+                return Failures.join(
+                        getCacheManager().unwrap(ConcordCaches.class).evictTagAsync(tag));
             });
         } catch (ConcordCacheException e) {
             if (Outage.isTemporary(e)) {
@@ -354,7 +355,7 @@ public class ConcordCacheManager extends AbstractTransactionSupportingCacheManag
             Map<String, ConcordSpringCache> opened, Function<CachedResults, CompletionStage<?>> operation) {
         var begun = opened.values().stream()
                 .map(cache -> operation.apply(cache.methods.results).toCompletableFuture());
-        Stages.join(CompletableFuture.allOf(begun.toArray(CompletableFuture<?>[]::new)));
+        Failures.join(CompletableFuture.allOf(begun.toArray(CompletableFuture<?>[]::new)));
     }
 
     /** Waits for the writes under way, and sends the remembered evictions. Logs a failure. */

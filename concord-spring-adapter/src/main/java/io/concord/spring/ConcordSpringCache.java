@@ -6,7 +6,6 @@ import io.concord.cache.adapter.LoadingThreads;
 import io.concord.jcache.api.ConcordCache;
 import io.concord.jcache.api.EffectiveSetting;
 import io.concord.spi.Failures;
-import io.concord.spring.internal.transaction.Stages;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -204,7 +203,7 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
         try {
             return readOrLoad(null, methods.in(null).withoutRefreshes(), key, loader);
         } catch (LoadFailure e) {
-            throw Stages.unchecked(Objects.requireNonNull(e.getCause()));
+            throw Failures.unchecked(Objects.requireNonNull(e.getCause()));
         }
     }
 
@@ -316,7 +315,7 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
         calls.forget(key);
         var stored = storable(key, value);
         var put = methods.awaited(forDirectPut().put(key, stored, tags), false);
-        methods.observedWait().run(() -> Stages.join(put));
+        methods.observedWait().run(() -> Failures.join(put));
     }
 
     private EngineCache forDirectPut() {
@@ -331,7 +330,7 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
             // Redis only reads in this case.
             return get(key);
         }
-        return toValueWrapper(Stages.join(calls.putIfAbsent(forDirectPut(), key, toStoreValue(value))));
+        return toValueWrapper(Failures.join(calls.putIfAbsent(forDirectPut(), key, toStoreValue(value))));
     }
 
     @Override

@@ -6,9 +6,9 @@ import io.concord.cache.adapter.PendingPut;
 import io.concord.cache.adapter.Refresh;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CallContext;
+import io.concord.spi.Failures;
 import io.concord.spring.internal.transaction.DatabaseWork;
 import io.concord.spring.internal.transaction.ObservedWait;
-import io.concord.spring.internal.transaction.Stages;
 import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.Method;
 import java.lang.reflect.Type;
@@ -324,7 +324,7 @@ class MethodCall implements MethodChanges.Call, CallContext, DatabaseSession.Sou
             ObservedWait.ofSettling(own).run(() -> {
                 var repeated = own.settle();
                 if (!run().isReplaying()) {
-                    Stages.join(repeated);
+                    Failures.join(repeated);
                 }
             });
             DatabaseWork.noteStep();
@@ -337,7 +337,7 @@ class MethodCall implements MethodChanges.Call, CallContext, DatabaseSession.Sou
             ObservedWait observed,
             Executor executor,
             Consumer<RuntimeException> failed) {
-        return !run().isReplaying() && observed.get(() -> Stages.join(write));
+        return !run().isReplaying() && observed.get(() -> Failures.join(write));
     }
 
     final void beforePuts(@Nullable Object value) {

@@ -2,7 +2,7 @@ package io.concord.spring;
 
 import io.concord.cache.adapter.ChangedCaches;
 import io.concord.jcache.api.CacheTransaction;
-import io.concord.spring.internal.transaction.Stages;
+import io.concord.spi.Failures;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -202,7 +202,7 @@ final class MethodChanges {
             try {
                 method.interceptor().invoke(new TransactionAdvice.Intercepted(call, body -> null));
             } catch (Throwable e) {
-                throw Stages.unchecked(e);
+                throw Failures.unchecked(e);
             }
         });
     }

@@ -3,10 +3,10 @@ package io.concord.spring;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CacheTransaction.Outcome;
 import io.concord.jcache.api.Outage;
+import io.concord.spi.Failures;
 import io.concord.spring.internal.transaction.CallTransaction;
 import io.concord.spring.internal.transaction.CommitListeners;
 import io.concord.spring.internal.transaction.EvictionWaits;
-import io.concord.spring.internal.transaction.Stages;
 import io.concord.spring.internal.transaction.Transactions;
 import java.util.ArrayList;
 import java.util.List;
@@ -208,7 +208,7 @@ final class MethodTransaction implements CommitListeners.Listener {
     /** An exception rolls the transaction back. The change itself reports any failure but an outage. */
     private void require(CompletionStage<?> answer) {
         try {
-            Stages.join(answer);
+            Failures.join(answer);
         } catch (RuntimeException e) {
             if (Outage.isTemporary(e)) {
                 changes.fail(result, e);
@@ -247,7 +247,7 @@ final class MethodTransaction implements CommitListeners.Listener {
     /** The caller gets the failure only after the callbacks of the application have run. */
     private void await(MethodChanges.Change change, CompletionStage<?> sent) {
         try {
-            Stages.join(sent);
+            Failures.join(sent);
         } catch (RuntimeException e) {
             if (change.cache().results.isLocal() && Outage.isTemporary(e)) {
                 // The leader has the announcement, and an exception would suggest a rollback.

@@ -1,7 +1,6 @@
 package io.concord.spring;
 
 import io.concord.spi.Failures;
-import io.concord.spring.internal.transaction.Stages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -86,7 +85,7 @@ final class SuspendingCall extends ReactiveCall {
                 .handleAsync(
                         (stored, failure) -> {
                             if (failure != null) {
-                                failed.accept(Stages.unchecked(Failures.cause(failure)));
+                                failed.accept(Failures.unchecked(Failures.cause(failure)));
                             }
                             var hit = filter.apply(stored);
                             if (hit == null) {

@@ -1,6 +1,6 @@
 package io.concord.spring;
 
-import static io.concord.spring.internal.transaction.Stages.join;
+import static io.concord.spi.Failures.join;
 
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.LocalState;

@@ -7,11 +7,11 @@ import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CallContext;
 import io.concord.jcache.api.Outage;
 import io.concord.jcache.api.RefusedException;
+import io.concord.spi.Failures;
 import io.concord.spring.internal.transaction.AfterEnd;
 import io.concord.spring.internal.transaction.CommitListeners;
 import io.concord.spring.internal.transaction.DatabaseWork;
 import io.concord.spring.internal.transaction.ObservedWait;
-import io.concord.spring.internal.transaction.Stages;
 import io.concord.spring.internal.transaction.Transactions;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -167,7 +167,7 @@ record Writes(
             return false;
         }
         Predicate<CompletionStage<?>> awaitNow = stage -> call == null
-                ? observed(write).get(() -> Stages.join(cache.awaited(stage, atOnce)))
+                ? observed(write).get(() -> Failures.join(cache.awaited(stage, atOnce)))
                 : call.awaitWrite(cache.awaited(stage, atOnce), observed(write), continuations, failed);
         var transaction = write.isLoad()
                 ? null
@@ -278,7 +278,7 @@ record Writes(
 
     private static void await(CompletionStage<?> write, Consumer<RuntimeException> failed) {
         try {
-            Stages.join(write);
+            Failures.join(write);
         } catch (RuntimeException e) {
             failed.accept(e);
         }

@@ -1,6 +1,8 @@
 package io.concord.jcache;
 
+import io.concord.jcache.foreign.EhcacheFile;
 import io.concord.transport.StoreConnection;
+import java.util.List;
 import java.util.function.UnaryOperator;
 
 /** A provider that wraps the connection of each manager. It is in this package because the constructor for that is not public. */
@@ -14,7 +16,9 @@ public final class WrappingProvider extends ConcordCachingProvider {
                     real.unreadableIsMiss(),
                     real.codecs(),
                     real.near(),
-                    real.caches());
+                    real.caches(),
+                    EhcacheFile.NONE,
+                    List.of());
         });
     }
 }

@@ -1,6 +1,8 @@
 package io.concord.jcache;
 
+import io.concord.jcache.foreign.EhcacheFile;
 import io.concord.transport.StoreConnection;
+import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
@@ -17,7 +19,9 @@ public final class FlawedCachingProvider extends ConcordCachingProvider {
                     sound.unreadableIsMiss(),
                     sound.codecs(),
                     sound.near(),
-                    sound.caches());
+                    sound.caches(),
+                    EhcacheFile.NONE,
+                    List.of());
         });
     }
 }

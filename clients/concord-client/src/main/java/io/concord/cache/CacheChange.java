@@ -6,6 +6,7 @@ import io.concord.cache.backend.Backend.Put;
 import io.concord.cache.backend.Relay;
 import io.concord.cache.backend.Scope;
 import io.concord.cache.backend.Stages;
+import io.concord.jcache.api.Outage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -203,7 +204,7 @@ public final class CacheChange {
         return put == null || isDiscarded
                 ? Stages.DONE
                 : Stages.of(() -> put.store(stamp).thenApply(stored -> true)).exceptionallyCompose(failure -> {
-                    if (Stages.isRetryable(failure)) {
+                    if (Outage.isTemporary(failure)) {
                         return CompletableFuture.failedFuture(failure);
                     }
                     cache.notStored(failure);

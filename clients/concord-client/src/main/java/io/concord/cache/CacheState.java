@@ -9,6 +9,7 @@ import io.concord.cache.backend.Backend.ReadResult;
 import io.concord.cache.backend.OwnWrites;
 import io.concord.cache.backend.Scope;
 import io.concord.cache.backend.Stages;
+import io.concord.jcache.api.Outage;
 import io.concord.jcache.api.ResultPolicy;
 import io.concord.spi.Failures;
 import java.util.EnumSet;
@@ -141,7 +142,7 @@ public final class CacheState implements OwnWrites {
             if (!policy.isMiss(Failures.cause(failure))) {
                 throw new CompletionException(Failures.cause(failure));
             }
-            return Stages.isOutage(failure) ? offline(slot) : new ReadResult(null, LoadOwner.UNDECIDED);
+            return Outage.isUnavailable(failure) ? offline(slot) : new ReadResult(null, LoadOwner.UNDECIDED);
         });
     }
 
@@ -173,7 +174,7 @@ public final class CacheState implements OwnWrites {
             return started;
         }
         var ended = track(entry, started).handle((filled, failure) -> {
-            if (failure == null || Stages.isOutage(failure)) {
+            if (failure == null || Outage.isUnavailable(failure)) {
                 unstored.remove(entry);
             } else {
                 noteUnstored(entry);
@@ -302,11 +303,11 @@ public final class CacheState implements OwnWrites {
 
     /** Removes the old value after a failed change, now or later. Fails if the value is still there. */
     private CompletionStage<Boolean> removeAfter(Throwable failure, Scope scope) {
-        var removed = Stages.isOutage(failure)
+        var removed = Outage.isUnavailable(failure)
                 ? CompletableFuture.<Boolean>failedFuture(failure)
                 : Stages.of(() -> discardUnless(!has(Safeguard.REMOVE_IF_NOT_STORED), scope));
         return removed.whenComplete((done, again) -> {
-            if (again != null && Stages.isRetryable(again)) {
+            if (again != null && Outage.isTemporary(again)) {
                 evictLater(scope);
             }
         });

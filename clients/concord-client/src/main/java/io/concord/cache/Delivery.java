@@ -213,7 +213,7 @@ final class Delivery {
         var evictions = evictions();
         var sent = isLast ? Batches.send(evictions, announcements) : Batches.throughLog(evictions);
         return sent.thenCompose(whole -> {
-            if (failures.values().stream().anyMatch(Stages::isRetryable)) {
+            if (failures.values().stream().anyMatch(Outage::isTemporary)) {
                 // A reader may rebuild an evicted entry from one whose eviction has failed.
                 changes.stream()
                         .filter(change -> !change.isNote)

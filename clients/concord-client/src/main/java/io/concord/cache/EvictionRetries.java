@@ -3,6 +3,7 @@ package io.concord.cache;
 import io.concord.cache.backend.Backend;
 import io.concord.cache.backend.Scope;
 import io.concord.cache.backend.Stages;
+import io.concord.jcache.api.Outage;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -177,7 +178,7 @@ public final class EvictionRetries {
                         eviction.scope(),
                         false,
                         () -> Stages.of(() -> eviction.send()).whenComplete((done, failure) -> {
-                            if (failure == null || !Stages.isRetryable(failure)) {
+                            if (failure == null || !Outage.isTemporary(failure)) {
                                 arrived.add(eviction);
                             } else {
                                 failed.set(failure);

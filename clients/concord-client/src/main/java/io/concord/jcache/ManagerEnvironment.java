@@ -43,17 +43,6 @@ record ManagerEnvironment(
         CacheOptions caches,
         EhcacheFile file,
         List<String> cacheNames) {
-    /** Creates an environment that declares no caches. */
-    ManagerEnvironment(
-            StoreConnection connection,
-            Duration timeout,
-            boolean unreadableIsMiss,
-            Codecs codecs,
-            NearSettings near,
-            CacheOptions caches) {
-        this(connection, timeout, unreadableIsMiss, codecs, near, caches, EhcacheFile.NONE, List.of());
-    }
-
     /**
      * Opens an HTTP connection with the application's settings.
      *

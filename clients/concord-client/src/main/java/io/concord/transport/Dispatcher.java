@@ -42,15 +42,6 @@ final class Dispatcher implements AutoCloseable {
     private boolean awaitsEndpoint;
     private boolean closed;
 
-    Dispatcher(
-            TransportSettings settings,
-            Endpoints endpoints,
-            TokenSource tokens,
-            Exchange exchange,
-            TransportEnvironment environment) {
-        this(settings, endpoints, tokens, exchange, environment, null);
-    }
-
     /** @param timeouts null if each deadline is final */
     Dispatcher(
             TransportSettings settings,

@@ -17,10 +17,6 @@ final class JudgedExchange implements Exchange {
     private final Liveness liveness;
     private final @Nullable SilenceWatch silence;
 
-    JudgedExchange(Exchange exchange, Liveness liveness) {
-        this(exchange, liveness, null);
-    }
-
     /** @param silence sends the batches through the same exchange; null for a client without caches */
     JudgedExchange(Exchange exchange, Liveness liveness, @Nullable SilenceWatch silence) {
         this.silence = silence;

@@ -116,7 +116,7 @@ final class SimulatedShop {
 
         @Override
         public boolean isMiss(Throwable failure) {
-            return Stages.isOutage(failure);
+            return Outage.isUnavailable(failure);
         }
 
         @Override

@@ -4,10 +4,12 @@ import io.concord.cache.local.LocalConnection;
 import io.concord.jcache.api.ConcordCaches;
 import io.concord.jcache.codec.Codecs;
 import io.concord.jcache.codec.SerialSettings;
+import io.concord.jcache.foreign.EhcacheFile;
 import io.concord.settings.ClientSettings;
 import io.concord.transport.StoreConnection;
 import io.concord.transport.runtime.Timer;
 import java.net.URI;
+import java.util.List;
 import java.util.Properties;
 import java.util.concurrent.Executor;
 
@@ -21,7 +23,14 @@ public final class SimulatedManagers {
 
     public ConcordCaches create(StoreConnection connection, Timer timer, LocalConnection localCaches) {
         var environment = new ManagerEnvironment(
-                connection, settings.transport().timeout(), true, codecs, settings.near(), settings.caches());
+                connection,
+                settings.transport().timeout(),
+                true,
+                codecs,
+                settings.near(),
+                settings.caches(),
+                EhcacheFile.NONE,
+                List.of());
         Executor steps = step -> timer.after(0, step);
         return new ConcordCacheManager(
                 new ConcordCachingProvider(),

@@ -251,7 +251,8 @@ class DispatcherTest {
                         task -> {
                             throw new OutOfMemoryError("unable to create native thread");
                         },
-                        Exceptions::of));
+                        Exceptions::of),
+                null);
 
         var stage = put("a", "v");
         settle();
@@ -272,7 +273,8 @@ class DispatcherTest {
                 endpoints,
                 new FakeTokens("t1"),
                 exchange,
-                new TransportEnvironment(clock, time, () -> 0.5, worker::add, Runnable::run, Exceptions::of));
+                new TransportEnvironment(clock, time, () -> 0.5, worker::add, Runnable::run, Exceptions::of),
+                null);
 
         for (int leftNanos = 0; leftNanos < 20; leftNanos++) {
             dispatcher.failover().note(endpoints.current(), NO_LEADER);
@@ -881,7 +883,7 @@ class DispatcherTest {
 
     private Dispatcher dispatcher(TransportSettings settings, TokenSource tokens) {
         endpoints = new Endpoints(List.of(H1, H2), settings.requestsInFlightMax(), 0, time.nanoTime());
-        return new Dispatcher(settings, endpoints, tokens, exchange, environment);
+        return new Dispatcher(settings, endpoints, tokens, exchange, environment, null);
     }
 
     private static TransportSettings settings(int operationsMax) {

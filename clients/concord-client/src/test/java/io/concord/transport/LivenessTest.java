@@ -49,9 +49,9 @@ class LivenessTest {
             failure -> new IllegalStateException(failure.message()));
     private final Endpoints endpoints = new Endpoints(List.of(H1, H2, H3), 4, 0, time.nanoTime());
     private final Liveness liveness = new Liveness(endpoints.all(), tokens, members, environment);
-    private final Exchange judged = new JudgedExchange(members, liveness);
+    private final Exchange judged = new JudgedExchange(members, liveness, null);
     private final Dispatcher dispatcher =
-            new Dispatcher(TransportSettings.STANDARD, endpoints, tokens, judged, environment);
+            new Dispatcher(TransportSettings.STANDARD, endpoints, tokens, judged, environment, null);
     private final Requests requests = new Requests(
             dispatcher.failover(),
             tokens,

@@ -7,6 +7,7 @@ import io.concord.embedded.ConcordTest;
 import io.concord.embedded.EmbeddedConcord;
 import io.concord.jcache.api.ConcordCache;
 import io.concord.jcache.api.UnavailableException;
+import io.concord.jcache.foreign.EhcacheFile;
 import io.concord.settings.CacheOptions;
 import java.time.Duration;
 import java.util.Collection;
@@ -101,7 +102,14 @@ class LaneDeadlineTest {
     private ConcordCache<String, String> cache(Duration timeout) {
         var known = SharedStore.environment(connection);
         return shared.manager(new ManagerEnvironment(
-                        connection, timeout, false, known.codecs(), known.near(), CacheOptions.STANDARD))
+                        connection,
+                        timeout,
+                        false,
+                        known.codecs(),
+                        known.near(),
+                        CacheOptions.STANDARD,
+                        EhcacheFile.NONE,
+                        List.of()))
                 .createCache(
                         "written",
                         new MutableConfiguration<String, String>()

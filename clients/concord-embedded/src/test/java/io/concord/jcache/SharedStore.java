@@ -8,6 +8,7 @@ import io.concord.core.protocol.batch.BatchOperation;
 import io.concord.embedded.EmbeddedConcord;
 import io.concord.jcache.codec.Codecs;
 import io.concord.jcache.codec.SerialSettings;
+import io.concord.jcache.foreign.EhcacheFile;
 import io.concord.settings.ClientSettings;
 import io.concord.settings.NearSettings;
 import io.concord.transport.HttpStoreConnection;
@@ -86,7 +87,8 @@ final class SharedStore implements AutoCloseable {
             properties.put("concord.client." + parts[0], parts[1]);
         }
         var read = ClientSettings.read(ClientSettings.DEFAULT_URI, properties, SharedStore.class.getClassLoader());
-        return new ManagerEnvironment(connection, TIMEOUT, false, CODECS, read.near(), read.caches());
+        return new ManagerEnvironment(
+                connection, TIMEOUT, false, CODECS, read.near(), read.caches(), EhcacheFile.NONE, List.of());
     }
 
     /** Advances the time of the store. */

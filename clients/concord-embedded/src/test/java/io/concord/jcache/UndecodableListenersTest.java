@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.concord.embedded.ConcordTest;
 import io.concord.embedded.EmbeddedConcord;
+import io.concord.jcache.foreign.EhcacheFile;
 import io.concord.settings.CacheOptions;
+import java.util.List;
 import javax.cache.Cache;
 import javax.cache.configuration.FactoryBuilder;
 import javax.cache.configuration.MutableCacheEntryListenerConfiguration;
@@ -79,7 +81,9 @@ class UndecodableListenersTest {
                 unreadableIsMiss,
                 sound.codecs(),
                 sound.near(),
-                CacheOptions.STANDARD);
+                CacheOptions.STANDARD,
+                EhcacheFile.NONE,
+                List.of());
         return shared.manager(environment)
                 .createCache(
                         "users",

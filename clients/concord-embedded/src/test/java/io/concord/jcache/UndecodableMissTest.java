@@ -7,6 +7,7 @@ import io.concord.embedded.ConcordTest;
 import io.concord.embedded.EmbeddedConcord;
 import io.concord.jcache.api.ConcordCache;
 import io.concord.jcache.api.UndecodableException;
+import io.concord.jcache.foreign.EhcacheFile;
 import io.concord.settings.NearSettings;
 import java.util.HashMap;
 import java.util.List;
@@ -188,7 +189,14 @@ class UndecodableMissTest {
     private CacheManager manager(NearSettings.Mode mode) {
         var known = SharedStore.environment(shared.connect(), mode);
         var environment = new ManagerEnvironment(
-                known.connection(), known.timeout(), true, known.codecs(), known.near(), known.caches());
+                known.connection(),
+                known.timeout(),
+                true,
+                known.codecs(),
+                known.near(),
+                known.caches(),
+                EhcacheFile.NONE,
+                List.of());
         return shared.manager(environment);
     }
 

@@ -3,6 +3,7 @@ package io.concord.shedlock;
 import io.concord.client.Concord;
 import io.concord.client.Locks;
 import io.concord.client.Ttl;
+import io.concord.spi.Failures;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
@@ -32,7 +33,7 @@ public final class ConcordLockProvider implements ExtensibleLockProvider {
     public Optional<SimpleLock> lock(LockConfiguration configuration) {
         var answer = locks.with(Ttl.of(TaskLock.ttl(configuration.getLockAtMostFor())))
                 .tryAcquireAsync(lockName(configuration.getName()), Duration.ZERO);
-        return TaskLock.await(answer).map(held -> new TaskLock(held, configuration));
+        return Failures.join(answer).map(held -> new TaskLock(held, configuration));
     }
 
     private static String lockName(String name) {

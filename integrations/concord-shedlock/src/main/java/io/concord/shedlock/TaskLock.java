@@ -2,10 +2,9 @@ package io.concord.shedlock;
 
 import io.concord.client.HeldLock;
 import io.concord.client.RefusedException;
+import io.concord.spi.Failures;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import net.javacrumbs.shedlock.core.AbstractSimpleLock;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.SimpleLock;
@@ -45,19 +44,10 @@ final class TaskLock extends AbstractSimpleLock {
         return time.compareTo(TTL_MAX) < 0 ? time : TTL_MAX;
     }
 
-    /** Waits also on an interrupted thread, because a scheduler that shuts down interrupts its tasks. */
-    static <T> T await(CompletableFuture<T> answer) {
-        try {
-            return answer.join();
-        } catch (CompletionException e) {
-            throw e.getCause() instanceof RuntimeException cause ? cause : e;
-        }
-    }
-
     /** Returns false if the lock was lost. */
     private boolean extend(Duration time) {
         try {
-            await(held.extendAsync(time));
+            Failures.join(held.extendAsync(time));
             return true;
         } catch (RefusedException e) {
             if (e.code().equals("lock-lost")) {

@@ -5,7 +5,7 @@ import io.concord.jcache.api.ResultPolicy;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
-/** The changes of a transaction, as an adapter sees them. The engine's own {@link CacheTransaction.Changes} implement this. */
+/** The evictions and puts that a transaction has made so far, as a framework's adapter may use them. The engine's own {@link CacheTransaction.Changes} implement this. */
 public interface ChangedCaches {
     /** Returns the policy of each cache that has a change. */
     List<ResultPolicy> policies();

@@ -10,7 +10,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A local cache that the application builds and calls itself, with the waits, outages and transactions of its framework. Each method
+ * A cache in this process's memory that the application builds and calls itself, with the waits, outages and transactions of its framework. Each method
  * uses the transaction of the calling thread. Thread-safe.
  */
 public interface DirectCache {

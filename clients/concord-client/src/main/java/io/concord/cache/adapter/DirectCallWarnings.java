@@ -3,7 +3,7 @@ package io.concord.cache.adapter;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Warns once of each series of direct calls that is right in one instance, but wrong in several. Thread-safe. */
+/** Logs a warning for uses of {@code get}, {@code put} and {@code containsKey} that work in one process, but not in several. Thread-safe. */
 final class DirectCallWarnings {
     private final LocalEntries entries;
     private final Repetitions updates = new Repetitions();

@@ -199,7 +199,7 @@ public final class DirectCalls implements LocalHits {
     public PendingPut beginPut(Object key) {
         long now = clock();
         var miss = take(key, now);
-        var put = newPut();
+        var put = PendingPut.direct(cache, policy);
         if (local != null) {
             local.warnings().forgetQuestion();
             if (miss == null && local.entries().peek(key) != null) {
@@ -229,7 +229,7 @@ public final class DirectCalls implements LocalHits {
     /** Like {@link #beginPut}, for a value that the adapter has loaded itself after this stamp, and that may be a change. */
     public PendingPut beginPut(Object key, long stamp) {
         take(key, clock());
-        return newPut().afterMiss(stamp);
+        return PendingPut.direct(cache, policy).afterMiss(stamp);
     }
 
     /** Like {@link #beginPut(Object, long)}, for the result of a refresh that the application has asked for. */
@@ -238,10 +238,6 @@ public final class DirectCalls implements LocalHits {
             local.entries().noteRefresh(key);
         }
         return beginPut(key, stamp);
-    }
-
-    private PendingPut newPut() {
-        return PendingPut.direct(cache, policy);
     }
 
     /** Like {@link EngineCache#putIfAbsent}, whose value may be a slow load, too. */

@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The misses of one thread that had no room. Each minute of them is one Bloom filter with their oldest stamp. So a slow load rarely
+ * Remembers approximately the keys that one thread has not found, if there is no room to remember each of them. Each minute of them is one Bloom filter with their oldest stamp. So a slow load rarely
  * undoes a change: only after a second miss of its key, or if changes of other keys have used up its minute. A put of another key can count as a load. Not thread-safe.
  */
 final class DroppedMisses {

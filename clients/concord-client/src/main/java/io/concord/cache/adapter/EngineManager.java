@@ -11,7 +11,7 @@ import javax.cache.Cache;
 import javax.cache.CacheManager;
 import javax.cache.configuration.Configuration;
 
-/** A cache manager of the client with all that Concord's own adapters need. Thread-safe. */
+/** The cache manager as Concord's own adapters for frameworks use it, with operations that are no public API. Thread-safe. */
 public interface EngineManager extends DirectCache.Source {
     /** The manager unwraps to this. If it returned itself, a proxy of CDI would return the proxy instead. */
     record Handle(EngineManager manager) {}

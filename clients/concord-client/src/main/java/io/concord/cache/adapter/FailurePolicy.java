@@ -191,7 +191,7 @@ public class FailurePolicy implements Availability.Policy {
 
     /** Waits for a step of a read, also on an interrupted thread. Returns null after a failure that counts as a miss. */
     public final <T> @Nullable T awaitRead(CompletionStage<T> step) {
-        return join(step.handle((result, failure) -> {
+        return Failures.join(step.handle((result, failure) -> {
             if (failure != null && !isMiss(failure)) {
                 throw new CompletionException(Failures.cause(failure));
             }
@@ -201,7 +201,7 @@ public class FailurePolicy implements Availability.Policy {
 
     /** Waits for a write as {@link #awaited} says, also on an interrupted thread. */
     public final void await(CompletionStage<?> write) {
-        join(awaited(write, false));
+        Failures.join(awaited(write, false));
     }
 
     /**
@@ -294,13 +294,5 @@ public class FailurePolicy implements Availability.Policy {
 
     public final long failuresAfterCommit() {
         return failuresAfterCommit.get();
-    }
-
-    static <T extends @Nullable Object> T join(CompletionStage<T> stage) {
-        try {
-            return stage.toCompletableFuture().join();
-        } catch (CompletionException e) {
-            throw Failures.cause(e) instanceof RuntimeException cause ? cause : e;
-        }
     }
 }

@@ -4,6 +4,7 @@ import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CacheTransaction.Outcome;
 import io.concord.jcache.api.CallContext;
 import io.concord.jcache.api.DataAge;
+import io.concord.spi.Failures;
 import jakarta.transaction.Status;
 import jakarta.transaction.Synchronization;
 import jakarta.transaction.TransactionSynchronizationRegistry;
@@ -136,7 +137,7 @@ public final class JtaTransactions implements CallContext, ReportedStart {
         /** A failure rolls the transaction back. */
         public void beforeCompletion() {
             changes.beforeCommit();
-            FailurePolicy.join(ChangedCaches.whenCommittable(changes));
+            Failures.join(ChangedCaches.whenCommittable(changes));
             isCommitting = true;
         }
 

@@ -3,7 +3,7 @@ package io.concord.cache.adapter;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One key for each thread. A thread-local would slow down hits, so threads share a few slots without a lock. A collision loses a key,
+ * Remembers the last key that each thread has used, for warnings about its next call. A thread-local would slow down hits, so threads share a few slots without a lock. A collision loses a key,
  * which only delays a warning.
  */
 final class LastKeys {

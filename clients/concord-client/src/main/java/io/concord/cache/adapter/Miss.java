@@ -3,7 +3,7 @@ package io.concord.cache.adapter;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The misses of one key by one thread. A later read does not renew the stamp, because Shiro reads the key again between its load and its
+ * Records when one thread has looked for a key in vain, so that its later put cannot undo a newer eviction. A later read does not renew the stamp, because Shiro reads the key again between its load and its
  * put.
  *
  * @param stamp the stamp of the first miss

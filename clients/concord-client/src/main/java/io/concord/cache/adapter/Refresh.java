@@ -3,7 +3,7 @@ package io.concord.cache.adapter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One caller's right to load a local value again that is older than {@code refresh-after}. All other callers get the present value
+ * One caller's right to reload a cached object that is older than {@code refresh-after}. All other callers get the present value
  * meanwhile. The caller must end the refresh with one of the methods here.
  */
 public interface Refresh {

@@ -1,8 +1,5 @@
 package io.concord.cache.backend;
 
-import io.concord.jcache.api.IndeterminateException;
-import io.concord.jcache.api.Outage;
-import io.concord.jcache.api.UnavailableException;
 import io.concord.spi.Failures;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -53,15 +50,5 @@ public final class Stages {
         } else {
             future.completeExceptionally(Failures.cause(failure));
         }
-    }
-
-    public static boolean isOutage(Throwable failure) {
-        return Failures.cause(failure) instanceof UnavailableException
-                || Failures.cause(failure) instanceof IndeterminateException;
-    }
-
-    /** Returns whether a later eviction may succeed, as after an outage or with a renewed token. */
-    public static boolean isRetryable(Throwable failure) {
-        return Outage.isTemporary(failure);
     }
 }

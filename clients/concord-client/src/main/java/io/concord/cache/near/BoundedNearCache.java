@@ -7,7 +7,6 @@ import io.concord.transport.WatchObserver;
 import io.concord.transport.WatchedEvent;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,17 +17,14 @@ import org.jspecify.annotations.Nullable;
  * waits for the next event, so the bound should be a few times {@code concord.watch.progress-millis}. Events remove entries and
  * never update them.
  */
-public final class BoundedNearCache implements LocalCopies, WatchObserver {
+public final class BoundedNearCache extends LocalCopies implements WatchObserver {
     private final ClusterReader reader;
-    private final NearEntries entries;
     private final Freshness freshness;
-    private final LongAdder hits = new LongAdder();
-    private final LongAdder hitsOfGet = new LongAdder();
     private volatile boolean closed;
 
     BoundedNearCache(ClusterReader reader, NearEntries entries, Freshness freshness) {
+        super(entries);
         this.reader = reader;
-        this.entries = entries;
         this.freshness = freshness;
     }
 
@@ -50,27 +46,6 @@ public final class BoundedNearCache implements LocalCopies, WatchObserver {
     @Override
     public @Nullable Copy find(Object alias) {
         return freshness.needsNoRead() ? entries.withAlias(alias) : null;
-    }
-
-    @Override
-    public void hit(Copy copy) {
-        copy.used();
-        hits.increment();
-    }
-
-    @Override
-    public void alias(Key key, Object alias) {
-        entries.alias(key, alias);
-    }
-
-    @Override
-    public long directHits() {
-        return hits.sum() - hitsOfGet.sum();
-    }
-
-    @Override
-    public long localHits() {
-        return hits.sum();
     }
 
     @Override

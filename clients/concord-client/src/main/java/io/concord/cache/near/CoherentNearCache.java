@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * reads as a {@link ValidatedNearCache}. Both kinds of read are linearizable. A loan trusts clocks, so the other reads may trust them,
  * too: the Raft leader may answer them without asking a majority.
  */
-final class CoherentNearCache implements LocalCopies {
+final class CoherentNearCache extends LocalCopies {
     private static final int SAMPLE_KEYS = 1_024;
 
     /** Asks the cluster for permission to serve a cache's entries from memory. */
@@ -31,11 +31,8 @@ final class CoherentNearCache implements LocalCopies {
     private final Namespace namespace;
     private final StoreConnection connection;
     private final Owner owner;
-    private final NearEntries entries;
     private final ValidatedNearCache validated;
     private final LoanAdmission admission;
-    private final LongAdder hits = new LongAdder();
-    private final LongAdder hitsOfGet = new LongAdder();
     private final LongAdder recalls = new LongAdder();
     /** Fingerprints of some keys with a hit since the last report; 0 is a free place. */
     private final int[] sample = new int[SAMPLE_KEYS];
@@ -43,10 +40,10 @@ final class CoherentNearCache implements LocalCopies {
     private long reportedHits;
 
     CoherentNearCache(StoreConnection connection, Namespace namespace, NearLimits limits, Owner owner) {
+        super(new NearEntries(limits));
         this.namespace = namespace;
         this.connection = connection;
         this.owner = owner;
-        this.entries = new NearEntries(limits);
         this.validated = new ValidatedNearCache(connection, namespace, entries);
         this.admission = new LoanAdmission(connection.nanoTime());
     }
@@ -70,8 +67,7 @@ final class CoherentNearCache implements LocalCopies {
     /** Writes to a popular copy only at first, so that threads do not compete for it. */
     @Override
     public void hit(Copy copy) {
-        copy.used();
-        hits.increment();
+        super.hit(copy);
         if (copy.hits < LoanAdmission.HITS_MIN) {
             copy.hits++;
         }
@@ -132,21 +128,6 @@ final class CoherentNearCache implements LocalCopies {
         var keys = Arrays.stream(sample).filter(key -> key != 0).boxed().toList();
         Arrays.fill(sample, 0);
         return new BatchOperation.LocalHits(namespace, count, keys);
-    }
-
-    @Override
-    public void alias(Key key, Object alias) {
-        entries.alias(key, alias);
-    }
-
-    @Override
-    public long directHits() {
-        return hits.sum() - hitsOfGet.sum();
-    }
-
-    @Override
-    public long localHits() {
-        return hits.sum();
     }
 
     @Override

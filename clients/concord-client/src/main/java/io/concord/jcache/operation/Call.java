@@ -10,6 +10,7 @@ import io.concord.cache.cluster.OperationResult;
 import io.concord.cache.cluster.Pipeline;
 import io.concord.core.model.Key;
 import io.concord.core.model.Tags;
+import io.concord.jcache.api.Outage;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -107,7 +108,7 @@ public record Call<K, V>(
         }
         var names = keys.stream().map(this::name).toList();
         return Stages.of(put)
-                .exceptionallyCompose(failure -> Stages.isOutage(failure)
+                .exceptionallyCompose(failure -> Outage.isUnavailable(failure)
                         ? CompletableFuture.failedFuture(failure)
                         : Pipeline.each(names, name -> wiring.entries().removeLoad(name, where))
                                 .thenCompose(removed -> CompletableFuture.failedFuture(failure)));

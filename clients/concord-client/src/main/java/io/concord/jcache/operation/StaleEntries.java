@@ -4,6 +4,7 @@ import io.concord.cache.backend.Stages;
 import io.concord.cache.cluster.Pipeline;
 import io.concord.core.model.Key;
 import io.concord.core.model.Precondition;
+import io.concord.jcache.api.Outage;
 import io.concord.spi.Failures;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +38,7 @@ final class StaleEntries {
     private CompletionStage<?> attempt(Call<?, ?> call, List<Key> names) {
         var store = call.wiring().store();
         return Pipeline.each(names, name -> delete(call, name)).exceptionally(failure -> {
-            if (Stages.isRetryable(failure) && !store.opening().isClosed()) {
+            if (Outage.isTemporary(failure) && !store.opening().isClosed()) {
                 Pauses.of(PAUSE_MILLIS).thenRun(() -> attempt(call, names));
             } else {
                 names.forEach(stale::remove);

@@ -8,6 +8,7 @@ import io.concord.cache.cluster.WriteResult;
 import io.concord.core.model.Key;
 import io.concord.core.model.Precondition;
 import io.concord.jcache.api.IndeterminateException;
+import io.concord.jcache.api.Outage;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -62,7 +63,7 @@ public final class WriterTurn<V> {
                 .stale
                 .remove(call, List.copyOf(unstored))
                 .thenCompose(removed -> claims.release().thenApply(released -> true));
-        return failure != null && Stages.isOutage(failure) ? Stages.DONE : ended;
+        return failure != null && Outage.isUnavailable(failure) ? Stages.DONE : ended;
     }
 
     boolean isClaimed() {

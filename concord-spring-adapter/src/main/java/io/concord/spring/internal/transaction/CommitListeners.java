@@ -3,6 +3,7 @@ package io.concord.spring.internal.transaction;
 import io.concord.cache.adapter.ChangedCaches;
 import io.concord.cache.adapter.LoadingThreads;
 import io.concord.jcache.api.CacheTransaction;
+import io.concord.spi.Failures;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -65,6 +66,6 @@ public final class CommitListeners {
 
     /** See {@link ChangedCaches#whenCommittable()}. An exception rolls the transaction back. */
     public static void announce(CacheTransaction changes) {
-        Stages.join(ChangedCaches.whenCommittable(changes));
+        Failures.join(ChangedCaches.whenCommittable(changes));
     }
 }

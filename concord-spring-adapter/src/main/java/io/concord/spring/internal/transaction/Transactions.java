@@ -5,6 +5,7 @@ import io.concord.cache.adapter.Suspensions;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CacheTransaction.Outcome;
 import io.concord.jcache.api.DataAge;
+import io.concord.spi.Failures;
 import io.concord.spring.internal.Rollbacks;
 import java.util.List;
 import java.util.OptionalLong;
@@ -455,7 +456,7 @@ public final class Transactions implements TransactionSynchronization, Applicati
             var observed = ObservedWait.of(due);
             var sent = due.end(outcome, CompletableFuture::join).toCompletableFuture();
             if (!sent.isDone() || sent.isCompletedExceptionally() || !observed.equals(ObservedWait.NONE)) {
-                waits.add(observed, false, () -> Stages.join(sent));
+                waits.add(observed, false, () -> Failures.join(sent));
             }
         } finally {
             isSending = false;

@@ -4,6 +4,7 @@ import io.concord.client.HeldLock;
 import io.concord.client.Locks;
 import io.concord.client.RefusedException;
 import io.concord.client.Ttl;
+import io.concord.spi.Failures;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ConcurrentModificationException;
@@ -69,7 +70,7 @@ final class ConcordLock implements DistributedLock {
     @SuppressWarnings("LockNotBeforeTry")
     private void lockUninterruptibly(@Nullable Duration timeToLive) {
         local.lock();
-        if (!acquire(FOREVER, timeToLive, ConcordLock::uninterruptibly)) {
+        if (!acquire(FOREVER, timeToLive, Failures::join)) {
             throw lost("while the thread held it");
         }
     }
@@ -84,7 +85,7 @@ final class ConcordLock implements DistributedLock {
 
     @Override
     public boolean tryLock() {
-        return local.tryLock() && acquire(Duration.ZERO, null, ConcordLock::uninterruptibly);
+        return local.tryLock() && acquire(Duration.ZERO, null, Failures::join);
     }
 
     @Override
@@ -213,7 +214,7 @@ final class ConcordLock implements DistributedLock {
         }
         var next = timeToLive == null ? ttl : timeToLive;
         try {
-            uninterruptibly(current.extendAsync(next));
+            Failures.join(current.extendAsync(next));
             ttl = next;
             return true;
         } catch (RefusedException e) {
@@ -229,14 +230,6 @@ final class ConcordLock implements DistributedLock {
                 "the lock '" + name + "' was lost " + when + "; another instance may have changed what it protects");
     }
 
-    private static <T> T uninterruptibly(CompletableFuture<T> answer) {
-        try {
-            return answer.join();
-        } catch (CompletionException e) {
-            throw e.getCause() instanceof RuntimeException cause ? cause : e;
-        }
-    }
-
     private static <T> T interruptibly(CompletableFuture<T> answer) throws InterruptedException {
         try {
             return answer.get();
@@ -249,7 +242,7 @@ final class ConcordLock implements DistributedLock {
         } catch (ExecutionException e) {
             // Thrown below, without the wrapper.
         }
-        return uninterruptibly(answer);
+        return Failures.join(answer);
     }
 
     @Override

@@ -1,9 +1,8 @@
 package io.concord.spring.session;
 
 import io.concord.client.Concord;
+import io.concord.spi.Failures;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.session.FindByIndexNameSessionRepository;
@@ -59,31 +58,23 @@ public final class ConcordSessionRepository extends RepositoryBase
         var save = saveOf(session);
         boolean hasEnded;
         do {
-            hasEnded = await(save.attempt());
+            hasEnded = Failures.join(save.attempt());
         } while (!hasEnded);
     }
 
     @Override
     public @Nullable ConcordSession findById(String id) {
-        return await(find(id)).orElse(null);
+        return Failures.join(find(id)).orElse(null);
     }
 
     @Override
     public void deleteById(String id) {
-        await(delete(id));
+        Failures.join(delete(id));
     }
 
     /** Returns the sessions of a user. There are no other indexes than {@link #PRINCIPAL_NAME_INDEX_NAME}. */
     @Override
     public Map<String, ConcordSession> findByIndexNameAndIndexValue(String indexName, String indexValue) {
-        return await(findByIndex(indexName, indexValue));
-    }
-
-    private static <T> T await(CompletableFuture<T> future) {
-        try {
-            return future.join();
-        } catch (CompletionException e) {
-            throw e.getCause() instanceof RuntimeException cause ? cause : e;
-        }
+        return Failures.join(findByIndex(indexName, indexValue));
     }
 }
