@@ -338,14 +338,23 @@ abstract class WaitContract {
     @Test
     void callbacks_that_send_no_event_keep_no_connection() {
         assertThat(stepsOfTransaction(status -> {
-                    // Spring registers a callback for the connection of a second pool.
-                    reader.sql().execute("select 1");
                     evictWith(new TransactionSynchronization() {
                         @Override
                         public void beforeCommit(boolean readOnly) {}
                     });
+                    // Spring registers a callback for the connection of a second pool.
+                    reader.sql().execute("select 1");
                 }))
                 .isEqualTo("commit close wait");
+    }
+
+    @Test
+    void an_eviction_after_a_statement_with_auto_commit_acts_at_once() {
+        assertThat(stepsOfTransaction(status -> {
+                    reader.sql().execute("select 1");
+                    evict();
+                }))
+                .startsWith("wait commit ");
     }
 
     private TransactionTemplate requiresNew() {
