@@ -359,9 +359,9 @@ final class CacheFacade implements EngineCache {
         }
     }
 
-    private <T> CompletionStage<T> write(Object key, Function<EntrySlot, CompletionStage<T>> write) {
+    private static <T> CompletionStage<T> write(Supplier<CompletionStage<T>> write) {
         try {
-            return write.apply(values().slot(key, steps(), call));
+            return write.get();
         } catch (UnsupportedKeyException e) {
             return CompletableFuture.failedFuture(e);
         }
@@ -482,11 +482,12 @@ final class CacheFacade implements EngineCache {
 
     @Override
     public CompletionStage<?> fill(Object key, Object value, long stamp) {
-        return write(key, slot -> rules().fill(slot, value, stamp)).exceptionally(failure -> {
-            entries().notStored(failure);
-            policy().notStored(failure);
-            return null;
-        });
+        return write(() -> rules().fill(values().slotToLoad(key, steps(), call), value, stamp))
+                .exceptionally(failure -> {
+                    entries().notStored(failure);
+                    policy().notStored(failure);
+                    return null;
+                });
     }
 
     @Override
@@ -536,7 +537,10 @@ final class CacheFacade implements EngineCache {
     @Override
     public CompletionStage<?> evictRefused(Object key) {
         return retention().sparesPuts()
-                ? write(key, slot -> cache.spellings().removeWith(rules(), key, true, () -> rules().evictLoad(slot)))
+                ? write(() -> {
+                    var slot = values().slot(key, steps(), call);
+                    return cache.spellings().removeWith(rules(), key, true, () -> rules().evictLoad(slot));
+                })
                 : evict(key);
     }
 

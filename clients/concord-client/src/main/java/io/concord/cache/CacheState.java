@@ -165,12 +165,8 @@ public final class CacheState implements OwnWrites {
 
     /** Runs the write of a loaded value. Its failure goes only to the policy. */
     CompletionStage<FillResult> fill(Scope entry, Supplier<CompletionStage<FillResult>> write) {
-        return filling(entry, Stages.of(write));
-    }
-
-    /** Like {@link #fill}, for a write that has started. */
-    CompletionStage<FillResult> filling(Scope entry, CompletableFuture<FillResult> started) {
-        if (isFinished(started)) {
+        var started = Stages.of(write);
+        if (started.isDone() && !started.isCompletedExceptionally() && unstored.isEmpty()) {
             return started;
         }
         var ended = track(entry, started).handle((filled, failure) -> {
@@ -185,11 +181,6 @@ public final class CacheState implements OwnWrites {
             return failure == null ? filled : FillResult.NOTHING;
         });
         return availability.limit(ended, FillResult.NOTHING);
-    }
-
-    /** Returns whether {@link #filling} has nothing to do. */
-    boolean isFinished(CompletableFuture<FillResult> fill) {
-        return fill.isDone() && !fill.isCompletedExceptionally() && unstored.isEmpty();
     }
 
     void noteUnstored(Scope entry) {

@@ -95,7 +95,7 @@ final class Loads {
         try {
             value = slot.isInMemory() ? null : counted(loader, load, activity);
             if (value != null) {
-                origin.fillLocally(slot, value, load.missStamp);
+                origin.awaitedFill(slot, value, load.missStamp);
             }
         } catch (Throwable e) {
             load.end().completeExceptionally(e);

@@ -23,7 +23,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -128,26 +127,6 @@ public record TransactionalCall(
         return cache.detach(fill, stamp) ? CompletableFuture.completedFuture(FillResult.NOTHING) : fill;
     }
 
-    /** Like {@link #awaitedFill}, for a local value. A call without a transaction and a session takes a shorter way. */
-    void fillLocally(EntrySlot slot, Object value, long stamp) {
-        if (call.transaction() != null
-                || call.oldestData().isPresent()
-                || call.isRollbackOnly()
-                || cache.policy.isOffline()) {
-            awaitedFill(slot, value, stamp);
-            return;
-        }
-        try {
-            var started = slot.fill(value, cache.policy.tags(slot.key(), value), stamp, false)
-                    .toCompletableFuture();
-            if (!cache.isFinished(started)) {
-                cache.filling(slot.scope(), started);
-            }
-        } catch (RuntimeException e) {
-            cache.filling(slot.scope(), CompletableFuture.failedFuture(new CompletionException(Failures.cause(e))));
-        }
-    }
-
     /** The value of a key that has changed during the transaction or session is stored only for them. */
     CompletionStage<FillResult> awaitedFill(EntrySlot slot, Object value, long missStamp) {
         var transaction = call.transaction();
@@ -157,6 +136,9 @@ public record TransactionalCall(
             return CompletableFuture.completedFuture(FillResult.NOTHING);
         }
         long stamp = cache.has(Safeguard.STAMP_BEFORE_LOAD) ? aged(missStamp) : cache.store.stamp();
+        if (transaction == null && stamp >= missStamp) {
+            return cache.fill(slot.scope(), () -> slot.fill(value, cache.policy.tags(slot.key(), value), stamp, false));
+        }
         boolean isChanged = ownState(slot).isChanged();
         if (!isChanged) {
             removeAtRollback(transaction, slot.scope());

@@ -34,7 +34,7 @@ public interface ValueStore {
         return slot(key, caller, call);
     }
 
-    /** Returns the slot for the load after {@link #readBeforeLoad}. */
+    /** Returns the slot for a loaded value. */
     default EntrySlot slotToLoad(Object key, Caller caller, CallContext call) {
         return slot(key, caller, call);
     }

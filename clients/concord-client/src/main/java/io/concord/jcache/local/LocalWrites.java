@@ -34,8 +34,15 @@ public record LocalWrites<K, V>(LocalParts<K, V> cache) {
     /** The answer of an operation, and the write that its caller must wait for. */
     record Started<R>(@Nullable R answer, CompletionStage<?> write) {}
 
+    /** With {@code put-after-miss=load}, a load replaces no value, so it needs no lock. */
     public void put(K key, V value) {
-        cache.policy.await(cache.locks.holding(key, () -> write(key, value)));
+        if (cache.wiring.writer().isConfigured() || !cache.results.putAfterMissIsLoad()) {
+            cache.policy.await(cache.locks.holding(key, () -> write(key, value)));
+            return;
+        }
+        var put = beginPut(key, OptionalLong.empty());
+        cache.policy.await(
+                put.isLoad() ? startPut(key, value, put) : cache.locks.holding(key, () -> startPut(key, value, put)));
     }
 
     public @Nullable V getAndPut(K key, V value) {
@@ -117,7 +124,7 @@ public record LocalWrites<K, V>(LocalParts<K, V> cache) {
     public void putAll(Map<? extends K, ? extends V> entries) {
         var stamp = stampBeforeWriter();
         var written = cache.wiring.writer().writeAll(entries);
-        changeAll(written, key -> startPut(key, Objects.requireNonNull(entries.get(key)), stamp));
+        changeAll(written, key -> startPut(key, Objects.requireNonNull(entries.get(key)), beginPut(key, stamp)));
     }
 
     public void removeAll(Set<? extends K> keys) {
@@ -208,19 +215,21 @@ public record LocalWrites<K, V>(LocalParts<K, V> cache) {
     CompletionStage<?> write(K key, V value) {
         var stamp = stampBeforeWriter();
         cache.wiring.writer().write(key, value);
-        return startPut(key, value, stamp);
+        return startPut(key, value, beginPut(key, stamp));
     }
 
-    private CompletionStage<?> startPut(K key, V value, OptionalLong stampOfWriter) {
+    private PendingPut beginPut(K key, OptionalLong stampOfWriter) {
         cache.spring.putCalled();
         var put = cache.calls.beginPut(key);
         if (stampOfWriter.isPresent()) {
             // The value is in the database now. So the put is a change, whatever the thread has read before.
-            put = put.afterMiss(stampOfWriter.getAsLong());
-        } else if (put.isLoad() && cache.readsThrough) {
-            // The loader loads the values.
-            put = put.asChange();
+            return put.afterMiss(stampOfWriter.getAsLong());
         }
+        // The loader loads the values.
+        return put.isLoad() && cache.readsThrough ? put.asChange() : put;
+    }
+
+    private CompletionStage<?> startPut(K key, V value, PendingPut put) {
         var stored = store(key, value, put);
         if (Boolean.TRUE.equals(stored.answer())) {
             cache.wiring.statistics().localPut();
