@@ -107,6 +107,8 @@ class RunbookTest {
                     Map.of(
                             "With the JDK's HTTP client",
                             GeneratedClientsIT.class,
+                            "Generate a Go client",
+                            GeneratedClientsIT.class,
                             "With MicroProfile Rest Client",
                             GeneratedClientsIT.class)),
             Map.entry("docs/start/store.md", Map.of("Start a cluster", DevCommandIT.class)),
