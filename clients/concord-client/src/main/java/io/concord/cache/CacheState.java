@@ -164,11 +164,12 @@ public final class CacheState implements OwnWrites {
     }
 
     /** Runs the write of a loaded value. Its failure goes only to the policy. */
-    CompletionStage<FillResult> fill(Scope entry, Supplier<CompletionStage<FillResult>> write) {
+    CompletionStage<FillResult> fill(EntrySlot slot, Supplier<CompletionStage<FillResult>> write) {
         var started = Stages.of(write);
         if (started.isDone() && !started.isCompletedExceptionally() && unstored.isEmpty()) {
             return started;
         }
+        var entry = slot.scope();
         var ended = track(entry, started).handle((filled, failure) -> {
             if (failure == null || Outage.isUnavailable(failure)) {
                 unstored.remove(entry);

@@ -283,6 +283,15 @@ public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches 
         }
     }
 
+    @Override
+    public synchronized void moveTo(CacheTransaction other) {
+        endPrivateState();
+        copyTo(other);
+        changes.clear();
+        byLocalKey.clear();
+        keepLoads();
+    }
+
     synchronized void plan(Delivery.Planned change) {
         planned.add(
                 planned.size() < Batches.EVICTIONS_MAX
@@ -374,13 +383,14 @@ public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches 
 
     /** A put may be rolled back, so it must not cost the only copy of the earlier value. */
     @Override
-    public void evictWaiting() {
+    public void evictWaiting(boolean includesPuts) {
         List<CacheChange> evictions;
         synchronized (this) {
             evictions = changes.values().stream()
                     .filter(change -> !change.isSent
                             && (change.value == null
-                                    || change.cache.store.retention().evictsInDoubt()))
+                                    || (includesPuts
+                                            && change.cache.store.retention().evictsInDoubt())))
                     .map(change -> CacheChange.evicting(change.cache, change.scope, null))
                     .toList();
         }

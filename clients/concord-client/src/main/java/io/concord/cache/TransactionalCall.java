@@ -137,13 +137,13 @@ public record TransactionalCall(
         }
         long stamp = cache.has(Safeguard.STAMP_BEFORE_LOAD) ? aged(missStamp) : cache.store.stamp();
         if (transaction == null && stamp >= missStamp) {
-            return cache.fill(slot.scope(), () -> slot.fill(value, cache.policy.tags(slot.key(), value), stamp, false));
+            return cache.fill(slot, () -> slot.fill(value, cache.policy.tags(slot.key(), value), stamp, false));
         }
         boolean isChanged = ownState(slot).isChanged();
         if (!isChanged) {
             removeAtRollback(transaction, slot.scope());
         }
-        return cache.fill(slot.scope(), () -> {
+        return cache.fill(slot, () -> {
             var tags = cache.policy.tags(slot.key(), value);
             var session = !isChanged && stamp < missStamp ? sessions.session() : null;
             var load = session != null || (transaction != null && (isChanged || stamp < missStamp))

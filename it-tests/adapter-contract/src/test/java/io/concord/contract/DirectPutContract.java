@@ -6,10 +6,12 @@ import static org.awaitility.Awaitility.await;
 
 import io.concord.jcache.api.Outage;
 import io.netty.util.concurrent.FastThreadLocalThread;
+import io.vertx.core.impl.VertxThread;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -128,6 +130,18 @@ abstract class DirectPutContract extends AdapterContract<DirectPutCache> {
 
         assertThat(waits).hasValue(0);
         assertThat(warnings.about(CACHE)).singleElement().asString().contains("again and again", "put-after-miss=load");
+    }
+
+    @Test
+    @Tag("wide")
+    final void the_workers_of_vertx_stop_loading_a_popular_key() {
+        var cache = start();
+        table.loadAs(Unequal.WITH_TIME);
+
+        try (var traffic = new Traffic(
+                work -> new VertxThread(work, "worker", true, 1, TimeUnit.MINUTES), thread -> cache.read(KEY))) {
+            traffic.awaitEndOfLoads(table);
+        }
     }
 
     @Test

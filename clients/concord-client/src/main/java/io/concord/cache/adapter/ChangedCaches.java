@@ -29,7 +29,10 @@ public interface ChangedCaches {
     }
 
     /** Evicts the keys of the changes that wait for the commit, without waiting for the cluster. The changes keep waiting. */
-    void evictWaiting();
+    void evictWaiting(boolean includesPuts);
+
+    /** Leaves the changes to another transaction, whose later changes can then replace them. */
+    void moveTo(CacheTransaction other);
 
     /** Declares that the transaction has written nothing, so that its rollback need not drop its loads. */
     void keepLoads();

@@ -46,7 +46,7 @@ public final class JtaTransactions implements CallContext, ReportedStart {
 
     /** Shows {@link Suspensions} that this thread's transaction has begun, without trusting the time of that report. */
     public static void seeStart(TransactionSynchronizationRegistry registry) {
-        Suspensions.begin(changesOf(registry));
+        Suspensions.see(changesOf(registry), true);
     }
 
     private static CacheTransaction changesOf(TransactionSynchronizationRegistry registry) {
@@ -80,14 +80,14 @@ public final class JtaTransactions implements CallContext, ReportedStart {
         var registry = registries.get();
         if (registry == null || registry.getTransactionStatus() == Status.STATUS_NO_TRANSACTION) {
             DataAge.noteEnd();
-            Suspensions.see(null);
+            Suspensions.see(null, false);
             return null;
         }
         var ending = join(registry);
         if (ending == null) {
             return new Ending(CacheTransaction.failed(), System.nanoTime());
         }
-        Suspensions.see(ending.changes);
+        Suspensions.see(ending.changes, false);
         return ending;
     }
 

@@ -196,7 +196,7 @@ final class SingleFlight {
         var thread = Thread.currentThread();
         var oldestData = call.oldestData();
         var reader = new Reader(
-                mayWait && !isEventLoop(thread.getClass()),
+                mayWait && (!isEventLoop(thread.getClass()) || isWorker(thread)),
                 call.transaction() != null || oldestData.isPresent(),
                 oldestData,
                 System.nanoTime());
@@ -216,6 +216,15 @@ final class SingleFlight {
                                 .anyMatch(type.getName()::endsWith)
                         || isEventLoop(type.getSuperclass())
                         || Stream.of(type.getInterfaces()).anyMatch(SingleFlight::isEventLoop));
+    }
+
+    /** Vert.x has one class for its event loops and its workers. */
+    private static boolean isWorker(Thread thread) {
+        try {
+            return Boolean.TRUE.equals(thread.getClass().getMethod("isWorker").invoke(thread));
+        } catch (ReflectiveOperationException otherLibrary) {
+            return false;
+        }
     }
 
     /** Notes a put after a miss. Returns false if its key has had no other put lately, so that its end needs no report. */

@@ -3,7 +3,6 @@ package io.concord.cache.adapter;
 import io.concord.jcache.api.CacheTransaction;
 import java.lang.ref.WeakReference;
 import java.util.Collections;
-import java.util.Objects;
 import java.util.Set;
 import java.util.WeakHashMap;
 import org.jspecify.annotations.Nullable;
@@ -21,9 +20,6 @@ public final class Suspensions {
 
     private static final ThreadLocal<@Nullable WeakReference<CacheTransaction>> LAST_SEEN = new ThreadLocal<>();
 
-    /** The last transaction that the thread was seen to begin. Each of its suspensions is noticed before its next change. */
-    private static final ThreadLocal<@Nullable WeakReference<CacheTransaction>> BEGUN = new ThreadLocal<>();
-
     private Suspensions() {}
 
     /** Notes a transaction that this thread has suspended. */
@@ -33,11 +29,12 @@ public final class Suspensions {
 
     /**
      * Notes the thread's present transaction, for a manager that reports no suspension. If the thread was last seen in another one that
-     * is still open, it has suspended that one. If its beginning was not seen, its waiting changes may belong to earlier inner work.
+     * is still open, it has suspended that one. The waiting changes of that transaction may belong to earlier work that no cache has seen.
      *
      * @param present null if the thread has no transaction
+     * @param isBeginning whether the manager reports that it has begun. Earlier inner transactions were then reported, too
      */
-    public static void see(@Nullable CacheTransaction present) {
+    public static void see(@Nullable CacheTransaction present, boolean isBeginning) {
         var reference = LAST_SEEN.get();
         var last = reference == null ? null : reference.get();
         if (present == null ? reference == null : present.equals(last)) {
@@ -48,16 +45,9 @@ public final class Suspensions {
                 && last.defers()
                 && !last.isEnding()
                 && SUSPENDED.get().add(last)
-                && !Objects.equals(reference, BEGUN.get())
                 && last.changes() instanceof ChangedCaches changed) {
-            changed.evictWaiting();
+            changed.evictWaiting(!isBeginning);
         }
-    }
-
-    /** Like {@link #see}, for a transaction that has just begun. */
-    static void begin(CacheTransaction begun) {
-        see(begun);
-        BEGUN.set(LAST_SEEN.get());
     }
 
     /** Returns whether this thread has suspended the transaction, or one around it. */

@@ -59,7 +59,7 @@ final class JtaTransactions extends Joined implements Synchronization {
             try {
                 var joined = manager == null ? null : current(manager);
                 if (joined != null) {
-                    Suspensions.see(joined.changes);
+                    Suspensions.see(joined.changes, false);
                     return joined;
                 }
             } catch (RollbackException | SystemException | IllegalStateException e) {
@@ -67,7 +67,7 @@ final class JtaTransactions extends Joined implements Synchronization {
             }
         }
         if (!MANAGERS.isEmpty() && !isRollbackOnly()) {
-            Suspensions.see(null);
+            Suspensions.see(null, false);
         }
         return null;
     }

@@ -233,11 +233,15 @@ public final class Transactions implements TransactionSynchronization, Applicati
         return !completing && BoundResources.haveOnlyAutoCommit() && outer() == null;
     }
 
+    /** Takes over the earlier changes, because their repetition at the end would undo a later put. */
     CacheTransaction committedChanges() {
         if (committed == null) {
             var repeats = new CacheTransaction();
             changes().atEnd(repeats, outcome -> repeats.end(Outcome.COMMITTED, CompletableFuture::join));
             committed = repeats;
+        }
+        if (changes().changes() instanceof ChangedCaches earlier) {
+            earlier.moveTo(committed);
         }
         return committed;
     }

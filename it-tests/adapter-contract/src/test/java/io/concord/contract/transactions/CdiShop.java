@@ -109,8 +109,8 @@ final class CdiShop implements Shop {
     }
 
     @Override
-    public void withinNew(Runnable body) {
-        jta.withinNew(body);
+    public void outside(Runnable body) {
+        jta.outside(body);
     }
 
     /** Lets the server fire the event of a new transaction. */

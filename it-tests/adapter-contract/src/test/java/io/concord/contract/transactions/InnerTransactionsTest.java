@@ -53,6 +53,21 @@ class InnerTransactionsTest {
     }
 
     @ParameterizedTest
+    @MethodSource("changes")
+    void each_step_without_a_transaction_reads_what_the_step_before_has_written(Adapter adapter, Form form) {
+        var shop = startWithPriceOf10(adapter);
+
+        shop.within(Manager.DATABASE, () -> {
+            for (int step = 0; step < 3; step++) {
+                shop.outside(() -> shop.write(1, shop.price(1) - 1));
+                shop.changeCache(form, 1, shops.database.committed(1));
+            }
+        });
+
+        assertThat(shops.database.committed(1)).isEqualTo(7);
+    }
+
+    @ParameterizedTest
     @EnumSource(names = "CDI_WITHOUT_EVENTS", mode = EnumSource.Mode.EXCLUDE)
     void the_first_eviction_acts_at_once_even_if_the_step_has_used_no_cache(Adapter adapter) {
         var shop = startWithPriceOf10(adapter);

@@ -83,12 +83,12 @@ final class Jta {
         }
     }
 
-    /** Suspends the thread's transaction, as {@code REQUIRES_NEW} does. */
-    void withinNew(Runnable body) {
+    /** Suspends the thread's transaction, as {@code NOT_SUPPORTED} does. */
+    void outside(Runnable body) {
         var suspended = current.get();
         current.remove();
         try {
-            within(body);
+            body.run();
         } finally {
             current.set(suspended);
         }

@@ -75,8 +75,8 @@ final class QuarkusShop implements Shop {
     }
 
     @Override
-    public void withinNew(Runnable body) {
-        jta.withinNew(body);
+    public void outside(Runnable body) {
+        jta.outside(body);
     }
 
     @Override

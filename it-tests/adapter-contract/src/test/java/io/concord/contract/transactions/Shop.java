@@ -56,7 +56,12 @@ interface Shop extends AutoCloseable {
     void within(Manager manager, Runnable body);
 
     /** Runs a body in a new transaction of the database, and suspends the thread's transaction for that time. */
-    void withinNew(Runnable body);
+    default void withinNew(Runnable body) {
+        outside(() -> within(Manager.DATABASE, body));
+    }
+
+    /** Runs a body without a transaction, and suspends the thread's transaction for that time. */
+    void outside(Runnable body);
 
     /** Adds a listener to the thread's transaction, if that accepts one. */
     void listen(Phase phase, Runnable listener);

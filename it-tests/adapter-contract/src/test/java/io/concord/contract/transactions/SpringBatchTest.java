@@ -1,15 +1,18 @@
 package io.concord.contract.transactions;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import io.concord.contract.transactions.Shop.Form;
 import io.concord.contract.transactions.Shops.Link;
+import io.concord.spring.ConcordCacheManager;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.batch.core.BatchStatus;
 import org.springframework.batch.core.job.builder.JobBuilder;
@@ -20,6 +23,8 @@ import org.springframework.batch.core.step.tasklet.Tasklet;
 import org.springframework.batch.infrastructure.item.ExecutionContext;
 import org.springframework.batch.infrastructure.repeat.RepeatStatus;
 import org.springframework.batch.infrastructure.support.transaction.ResourcelessTransactionManager;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /** A step of Spring Batch has a transaction, but by default each of its statements commits by itself. */
 @ParameterizedClass(name = "the manager is a bean: {0}")
@@ -91,6 +96,27 @@ class SpringBatchTest {
                             .join())
                     .isEqualTo(5);
         });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_reload_keeps_the_puts_that_follow_its_clear_and_a_statement(boolean isStep) {
+        var cache =
+                requireNonNull(shop.context.getBean(ConcordCacheManager.class).getCache("prices"));
+        Runnable reload = () -> {
+            cache.clear();
+            cache.put(1, shop.stored(1) + 1);
+        };
+        var supports = new TransactionTemplate(shop.context.getBean("database", PlatformTransactionManager.class));
+        supports.setPropagationBehavior(TransactionTemplate.PROPAGATION_SUPPORTS);
+
+        if (isStep) {
+            inStep(reload);
+        } else {
+            supports.executeWithoutResult(status -> reload.run());
+        }
+
+        assertThat(cache.get(1, Integer.class)).isEqualTo(11);
     }
 
     @Test

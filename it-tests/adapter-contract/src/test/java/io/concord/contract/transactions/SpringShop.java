@@ -222,9 +222,18 @@ final class SpringShop implements Shop {
 
     @Override
     public void withinNew(Runnable body) {
+        suspending(TransactionTemplate.PROPAGATION_REQUIRES_NEW, body);
+    }
+
+    @Override
+    public void outside(Runnable body) {
+        suspending(TransactionTemplate.PROPAGATION_NOT_SUPPORTED, body);
+    }
+
+    private void suspending(int propagation, Runnable body) {
         var separate =
                 new TransactionTemplate(context.getBean(nameOf(Manager.DATABASE), PlatformTransactionManager.class));
-        separate.setPropagationBehavior(TransactionTemplate.PROPAGATION_REQUIRES_NEW);
+        separate.setPropagationBehavior(propagation);
         separate.executeWithoutResult(status -> body.run());
     }
 

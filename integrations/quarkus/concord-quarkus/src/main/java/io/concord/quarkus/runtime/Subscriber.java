@@ -60,10 +60,8 @@ final class Subscriber {
             return emit(read.apply(this::resume));
         }
         var result = read.apply(step -> {
-                    if (step instanceof AfterMiss) {
-                        hasMissed = true;
-                    }
                     if (!nextStep.complete(step)) {
+                        noteMiss(step);
                         resume(step);
                     }
                 })
@@ -72,12 +70,19 @@ final class Subscriber {
         do {
             var step = nextStep.join();
             nextStep = new CompletableFuture<>();
+            noteMiss(step);
             step.run();
         } while (!hasMissed && !result.isDone());
         if (!nextStep.complete(() -> {})) {
             nextStep.join().run();
         }
         return emit(result);
+    }
+
+    private void noteMiss(Runnable step) {
+        if (step instanceof AfterMiss) {
+            hasMissed = true;
+        }
     }
 
     Uni<Void> afterWrite(CompletionStage<?> write) {
