@@ -1,6 +1,7 @@
 package io.concord.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.concord.it.ReleasedCaches.Receipt;
 import java.io.IOException;
@@ -24,8 +25,9 @@ class ReleasedLevel8DataIT extends ReleasedLevel7DataIT {
 
             carts.put("new", new Receipt(10));
 
+            // The cluster makes room after the write.
+            await().until(() -> carts.get("loaded") == null);
             assertThat(carts.get("put", Receipt.class)).isEqualTo(new Receipt(8));
-            assertThat(carts.get("loaded")).isNull();
         }
     }
 
