@@ -28,7 +28,7 @@ public interface ChangedCaches {
                 : transaction.announce();
     }
 
-    /** Evicts the keys of the changes that wait for the commit, without waiting for the cluster. The changes keep waiting. */
+    /** Evicts the keys of the pending changes now, and does not block. The commit still sends those changes. */
     void evictWaiting(boolean includesPuts);
 
     /** Leaves the changes to another transaction, whose later changes can then replace them. */

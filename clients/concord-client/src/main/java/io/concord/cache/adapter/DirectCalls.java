@@ -72,7 +72,7 @@ public final class DirectCalls implements LocalHits {
         return get(key, true, read);
     }
 
-    /** Like {@link #get(Object, Supplier)}, for an adapter that knows more threads that must not block than {@link SingleFlight} does. */
+    /** Like {@link #get(Object, Supplier)}, for an adapter that knows whether the thread may block. */
     public @Nullable Object get(Object key, boolean mayWait, Supplier<@Nullable Object> read) {
         if (local != null && !local.loads().isEmpty()) {
             awaitTurn(List.of(key), mayWait);

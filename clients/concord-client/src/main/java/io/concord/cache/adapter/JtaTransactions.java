@@ -44,7 +44,7 @@ public final class JtaTransactions implements CallContext, ReportedStart {
         seeStart(registry);
     }
 
-    /** Shows {@link Suspensions} that this thread's transaction has begun, without trusting the time of that report. */
+    /** Tells {@link Suspensions} that this thread's transaction has begun. The time of its start remains an estimate. */
     public static void seeStart(TransactionSynchronizationRegistry registry) {
         Suspensions.see(changesOf(registry), true);
     }

@@ -130,7 +130,7 @@ public final class PendingPut {
     }
 
     /**
-     * For a direct put whose value may be a copy. With {@code evictable=false}, such a put keeps its age and its transaction, like the put of
+     * Marks a direct put whose value may be a copy of a database row. With {@code evictable=false}, such a put keeps its age and its transaction, like the put of
      * an annotation.
      *
      * @param isCopy is asked only if the answer matters

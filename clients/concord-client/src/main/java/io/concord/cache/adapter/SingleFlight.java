@@ -209,7 +209,7 @@ final class SingleFlight {
         }
     }
 
-    /** Knows the threads of Reactor, of Undertow, and of Netty, which Vert.x extends. Libraries often move Netty to another package. */
+    /** Recognizes the threads of Reactor, Undertow, Netty and Vert.x by their simple names, because libraries often relocate Netty. */
     private static boolean isEventLoop(@Nullable Class<?> type) {
         return type != null
                 && (Stream.of(".NonBlocking", ".XnioIoThread", ".FastThreadLocalThread")

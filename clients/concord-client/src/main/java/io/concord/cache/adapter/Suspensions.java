@@ -29,10 +29,11 @@ public final class Suspensions {
 
     /**
      * Notes the thread's present transaction, for a manager that reports no suspension. If the thread was last seen in another one that
-     * is still open, it has suspended that one. The waiting changes of that transaction may belong to earlier work that no cache has seen.
+     * is still open, it has suspended that one. Its waiting evictions may belong to earlier inner work, so they are sent now.
      *
      * @param present null if the thread has no transaction
-     * @param isBeginning whether the manager reports that it has begun. Earlier inner transactions were then reported, too
+     * @param isBeginning whether the manager reports the start of the present transaction. If not, it may have hidden earlier inner
+     *     transactions, so the keys of waiting puts are evicted, too
      */
     public static void see(@Nullable CacheTransaction present, boolean isBeginning) {
         var reference = LAST_SEEN.get();

@@ -225,7 +225,7 @@ public record LocalWrites<K, V>(LocalParts<K, V> cache) {
             // The value is in the database now. So the put is a change, whatever the thread has read before.
             return put.afterMiss(stampOfWriter.getAsLong());
         }
-        // The loader loads the values.
+        // With read-through, only the loader loads, so a put is a change.
         return put.isLoad() && cache.readsThrough ? put.asChange() : put;
     }
 

@@ -233,7 +233,7 @@ public final class Transactions implements TransactionSynchronization, Applicati
         return !completing && BoundResources.haveOnlyAutoCommit() && outer() == null;
     }
 
-    /** Takes over the earlier changes, because their repetition at the end would undo a later put. */
+    /** Returns the record of changes for a thread without a snapshot. It takes over the earlier changes, because their repetition at the end would undo a later put. */
     CacheTransaction committedChanges() {
         if (committed == null) {
             var repeats = new CacheTransaction();
