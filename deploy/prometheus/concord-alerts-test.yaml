@@ -280,6 +280,21 @@ tests:
     - exp_labels: {severity: warning, job: concord, instance: n1}
       exp_annotations: {summary: "The log of n1 has grown to 1.5GiB. Snapshots normally keep it smaller."}
 
+- name: a large store has a large log, and needs room for its snapshot
+  interval: 15s
+  input_series:
+  - {series: 'concord_store_memory_bytes{job="concord",instance="n1"}', values: '12000000000x60'}
+  - {series: 'concord_disk_free_bytes{job="concord",instance="n1"}', values: '8000000000x60'}
+  - {series: 'concord_disk_total_bytes{job="concord",instance="n1"}', values: '20000000000x60'}
+  - {series: 'concord_log_bytes{job="concord",instance="n1"}', values: '2000000000x60'}
+  alert_rule_test:
+  - {eval_time: 11m, alertname: ConcordLogGrows, exp_alerts: []}
+  - eval_time: 11m
+    alertname: ConcordDiskFilling
+    exp_alerts:
+    - exp_labels: {severity: warning, job: concord, instance: n1}
+      exp_annotations: {summary: "The disk of n1 has little free space, or will be full within a day."}
+
 - name: evictable caches do not count as a full store
   interval: 15s
   input_series:

@@ -93,8 +93,9 @@ groups:
         annotations:
           summary: Writes in {{ $labels.job }}{{ with $labels.concord_cluster }} {{ . }}{{ end }} are slow. 1 % take longer than {{ $value | humanizeDuration }} to commit.
       # The prediction counts only if less than 40 % is free. Otherwise an import would look like a disk that is filling up.
+      # The last condition finds a disk on which the next snapshot may not fit.
       - alert: ConcordDiskFilling
-        expr: concord_disk_free_bytes / concord_disk_total_bytes < 0.15 or (concord_disk_free_bytes / concord_disk_total_bytes < 0.4 and predict_linear(concord_disk_free_bytes[6h], 86400) < 0)
+        expr: concord_disk_free_bytes / concord_disk_total_bytes < 0.15 or (concord_disk_free_bytes / concord_disk_total_bytes < 0.4 and predict_linear(concord_disk_free_bytes[6h], 86400) < 0) or concord_disk_free_bytes + concord_log_bytes < concord_store_memory_bytes
         for: 10m
         labels: {severity: warning}
         annotations:
@@ -106,7 +107,7 @@ groups:
         annotations:
           summary: The disk of {{ $labels.instance }} has {{ $value | humanizePercentage }} free space. When it is full, the node stops itself.
       - alert: ConcordLogGrows
-        expr: concord_log_bytes > 1073741824
+        expr: concord_log_bytes > 1073741824 unless concord_log_bytes <= 2 * concord_store_memory_bytes
         for: 10m
         labels: {severity: warning}
         annotations:

@@ -195,6 +195,7 @@ final class LocalNodes implements AutoCloseable {
                                 Duration.ofSeconds(1),
                                 Duration.ofSeconds(5),
                                 256 << 20,
+                                false,
                                 ReadBarrier.READ_INDEX,
                                 true),
                         1000,

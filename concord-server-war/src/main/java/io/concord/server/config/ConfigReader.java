@@ -191,6 +191,7 @@ public final class ConfigReader {
                 Duration.ofMillis(values.number(ConfigKey.RAFT_ELECTION_TIMEOUT_MILLIS, 200, 60_000)),
                 Duration.ofMillis(values.number(ConfigKey.RAFT_FAILURE_TIMEOUT_MILLIS, 500, 60_000)),
                 values.number(ConfigKey.RAFT_SNAPSHOT_LOG_BYTES, 1 << 20, Integer.MAX_VALUE),
+                !values.isSet(ConfigKey.RAFT_SNAPSHOT_LOG_BYTES),
                 values.choice(ConfigKey.RAFT_READ_BARRIER, List.of(ReadBarrier.values()), ReadBarrier::text),
                 values.bool(ConfigKey.CLUSTER_AUTO_REPLACE));
     }

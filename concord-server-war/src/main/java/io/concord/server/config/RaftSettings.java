@@ -12,6 +12,7 @@ import java.time.Duration;
  *     votes; a leader that has not heard from a majority for this long steps down
  * @param failureTimeout a member that is silent for this long is considered dead
  * @param snapshotLogBytes size of the log at which a snapshot replaces it
+ * @param logGrowsWithState whether the log may grow beyond that, to the size of the last snapshot
  * @param readBarrier how a read makes sure that it is not stale
  * @param autoReplace whether this node, as the leader, gives a member with a new disk its vote back without a command
  */
@@ -21,5 +22,6 @@ public record RaftSettings(
         Duration electionTimeout,
         Duration failureTimeout,
         long snapshotLogBytes,
+        boolean logGrowsWithState,
         ReadBarrier readBarrier,
         boolean autoReplace) {}

@@ -6,6 +6,7 @@ import io.concord.core.format.FormatVersions;
 import io.concord.raft.consensus.Entry;
 import io.concord.raft.consensus.Settings;
 import io.concord.raft.replica.ReplicaStatus;
+import io.concord.raft.replica.SnapshotInterval;
 import io.concord.raft.storage.DurableStorage;
 import io.concord.raft.storage.FileDisk;
 import io.concord.server.config.HostPort;
@@ -150,7 +151,7 @@ public final class ConcordRaft extends RAFT {
                             storage,
                             founders,
                             Settings.of(ELECTION_MILLIS),
-                            max_log_size,
+                            SnapshotInterval.fixed(max_log_size),
                             versions,
                             ForkJoinPool.commonPool(),
                             failStop,

@@ -47,7 +47,7 @@ public interface Cluster {
         return Thresholds.LAG_ENTRIES_PROBLEM;
     }
 
-    /** Returns the faults that other voters have reported, and the members that have two processes. */
+    /** Returns the faults that other voters have reported, and the members that have two processes, a full disk or full memory. */
     default List<Fault> faultsOfOthers() {
         return List.of();
     }

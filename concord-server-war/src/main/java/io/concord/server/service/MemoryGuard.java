@@ -1,5 +1,6 @@
 package io.concord.server.service;
 
+import io.concord.core.doctor.NodeChecks;
 import io.concord.core.doctor.Thresholds;
 import io.concord.core.model.Namespace;
 import io.concord.core.model.Tags;
@@ -35,15 +36,18 @@ public final class MemoryGuard {
     private static final int NAMED_MAX = 3;
 
     private static final String MAKE_ROOM =
-            "Delete entries or leases, make caches evictable, give every member more memory, or"
-                    + " free disk space if the disk of a member is nearly full";
+            "Delete entries or leases, make caches evictable, or " + NodeChecks.MORE_MEMORY;
+
+    private static final String DISK_FULL =
+            "the disk of a member has no room for the next snapshot, so only deletions work. 'concord status' names"
+                    + " the member. Enlarge its volume, free disk space, or delete entries";
     private static final String KEPT_RULE = "caches with preset=shared or evictable=false stop growing at "
             + Thresholds.MEMORY_PERCENT_CACHES_END
             + " % of the store's limit, with the writes under way, to leave room for"
             + " locks, sessions and configuration: ";
     private static final String KEPT_REMEDY =
             "Evict entries, give the largest caches a time-to-live, set evictable=true for caches"
-                    + " that may lose entries, or give every member more memory";
+                    + " that may lose entries, or " + NodeChecks.MORE_MEMORY;
 
     private final LongSupplier usedBytes;
     private final LongSupplier limitBytes;
@@ -117,8 +121,9 @@ public final class MemoryGuard {
         reservedBytes.addAndGet(-bytes);
     }
 
-    private static RequestFailure full(String message) {
-        return new RequestFailure(ErrorCode.STORAGE_FULL, message);
+    /** A full disk lowers the limit of memory, so the message about memory would then name the wrong cause. */
+    private RequestFailure full(String message) {
+        return new RequestFailure(ErrorCode.STORAGE_FULL, isDiskNearlyFull.getAsBoolean() ? DISK_FULL : message);
     }
 
     private static String usage(MemoryShares shares, KeyspaceView view, Predicate<Namespace> isVisible) {

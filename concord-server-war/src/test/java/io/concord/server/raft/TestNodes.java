@@ -122,6 +122,7 @@ public final class TestNodes {
                         electionTimeout,
                         config.raft().failureTimeout(),
                         config.raft().snapshotLogBytes(),
+                        false,
                         config.raft().readBarrier(),
                         config.raft().autoReplace()));
     }
@@ -137,6 +138,7 @@ public final class TestNodes {
                         raft.electionTimeout(),
                         raft.failureTimeout(),
                         raft.snapshotLogBytes(),
+                        false,
                         raft.readBarrier(),
                         true));
     }
@@ -173,6 +175,7 @@ public final class TestNodes {
                         config.raft().electionTimeout(),
                         config.raft().failureTimeout(),
                         snapshotLogBytes,
+                        false,
                         readBarrier,
                         config.raft().autoReplace()));
     }
@@ -199,6 +202,7 @@ public final class TestNodes {
                         config.raft().electionTimeout(),
                         config.raft().failureTimeout(),
                         config.raft().snapshotLogBytes(),
+                        false,
                         config.raft().readBarrier(),
                         config.raft().autoReplace()));
     }
@@ -271,6 +275,7 @@ public final class TestNodes {
                         Duration.ofSeconds(1),
                         Duration.ofSeconds(2),
                         64 << 20,
+                        false,
                         ReadBarrier.READ_INDEX,
                         // The tests decide when a new disk gets its vote.
                         false),

@@ -117,7 +117,9 @@ class KeptCachesTest {
 
         isDiskNearlyFull = true;
 
-        assertThatThrownBy(write(put("codes", "s:0", VALUE_BYTES))::join).hasMessageContaining("free disk space");
+        assertThatThrownBy(write(put("codes", "s:0", VALUE_BYTES))::join)
+                .hasMessageContaining("free disk space")
+                .hasMessageNotContaining("memory");
     }
 
     @Test

@@ -28,7 +28,8 @@ class ThresholdsTest {
                         + Thresholds.DISK_FREE_PERCENT_WARNING / PERCENT + " ")
                 .contains("concord_disk_free_bytes / concord_disk_total_bytes < "
                         + Thresholds.DISK_FREE_PERCENT_PROBLEM / PERCENT + "\n")
-                .contains("concord_log_bytes > " + Thresholds.LOG_BYTES_WARNING + "\n")
+                .contains("concord_log_bytes > " + Thresholds.LOG_BYTES_WARNING + " unless concord_log_bytes <= "
+                        + Thresholds.LOG_STORES_WARNING + " * concord_store_memory_bytes\n")
                 .contains("concord_store_memory_bytes) / concord_store_memory_bytes_max > "
                         + Thresholds.MEMORY_PERCENT_WARNING / PERCENT + "\n")
                 .contains("concord_provider_keys_age_seconds > " + Thresholds.PROVIDER_KEYS_AGE_WARNING.toSeconds()

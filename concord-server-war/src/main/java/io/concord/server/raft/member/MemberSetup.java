@@ -2,6 +2,7 @@ package io.concord.server.raft.member;
 
 import io.concord.core.format.FormatVersions;
 import io.concord.raft.consensus.Settings;
+import io.concord.raft.replica.SnapshotInterval;
 import io.concord.raft.storage.DurableStorage;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -11,7 +12,6 @@ import java.util.concurrent.Executor;
  *
  * @param storage open; the owner closes it after the member
  * @param founders the first voters, if the storage is empty and belongs to a founder
- * @param snapshotLogBytes size of the entries that are applied between two snapshots
  * @param versions the formats that this member reads
  * @param completions runs short tasks that must not occupy the replica's thread
  */
@@ -19,7 +19,7 @@ public record MemberSetup(
         DurableStorage storage,
         List<String> founders,
         Settings settings,
-        long snapshotLogBytes,
+        SnapshotInterval snapshotInterval,
         FormatVersions versions,
         Executor completions,
         FailStop failStop,

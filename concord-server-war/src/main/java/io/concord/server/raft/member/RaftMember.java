@@ -103,7 +103,7 @@ public final class RaftMember implements Settable, DynamicMembership, AutoClosea
                 machine,
                 host,
                 setup.settings(),
-                setup.snapshotLogBytes(),
+                setup.snapshotInterval(),
                 random.nextLong());
     }
 

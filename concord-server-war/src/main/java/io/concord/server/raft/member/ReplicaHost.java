@@ -11,7 +11,6 @@ import java.util.function.Consumer;
 /** Connects a replica to the channel, the threads, the operator's log and the observer. */
 final class ReplicaHost implements Host {
     private static final System.Logger LOG = System.getLogger(ReplicaHost.class.getName());
-    private static final long BACKGROUND_WAIT_SECONDS = 30;
 
     private final Consumer<Envelope> wire;
     private final Executor background;
@@ -54,7 +53,9 @@ final class ReplicaHost implements Host {
     public void awaitBackground() {
         var idle = new CompletableFuture<Boolean>();
         background.execute(() -> idle.complete(true));
-        idle.completeOnTimeout(false, BACKGROUND_WAIT_SECONDS, TimeUnit.SECONDS).join();
+        while (!idle.isDone() && !thread.isStopping()) {
+            idle.copy().completeOnTimeout(false, 1, TimeUnit.SECONDS).join();
+        }
     }
 
     @Override

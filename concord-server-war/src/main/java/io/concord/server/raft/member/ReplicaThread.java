@@ -102,6 +102,10 @@ final class ReplicaThread implements AutoCloseable {
         return nowMillis() - turnedMillis;
     }
 
+    boolean isStopping() {
+        return stopping;
+    }
+
     int waiting() {
         return queue.size();
     }

@@ -1,8 +1,7 @@
 package io.concord.server.raft.node;
 
-import io.concord.raft.replica.ReplicaStatus;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 
 /**
  * Decides when the leader writes a checkpoint: a place in the log at which all members compare their states. Without a change to
@@ -15,7 +14,11 @@ final class Checkpoints {
      */
     private static final long INTERVAL_NANOS = 60_000_000_000L;
 
-    private final Supplier<ReplicaStatus> status;
+    /** A larger state gets a longer interval in proportion, so that digests take the same small share of a processor. */
+    private static final long BYTES_PER_INTERVAL = 128L << 20;
+
+    private final BooleanSupplier leadsOthers;
+    private final LongSupplier stateBytes;
     private final LongSupplier revision;
     private final LongSupplier nanoTime;
     private final Runnable mark;
@@ -23,11 +26,18 @@ final class Checkpoints {
     private long lastRevision;
 
     /**
+     * @param leadsOthers returns whether this node leads, and has another member to compare its state with
      * @param revision returns the revision of the store on this node
      * @param mark writes a checkpoint to the log
      */
-    Checkpoints(Supplier<ReplicaStatus> status, LongSupplier revision, LongSupplier nanoTime, Runnable mark) {
-        this.status = status;
+    Checkpoints(
+            BooleanSupplier leadsOthers,
+            LongSupplier revision,
+            LongSupplier stateBytes,
+            LongSupplier nanoTime,
+            Runnable mark) {
+        this.leadsOthers = leadsOthers;
+        this.stateBytes = stateBytes;
         this.revision = revision;
         this.nanoTime = nanoTime;
         this.mark = mark;
@@ -38,7 +48,8 @@ final class Checkpoints {
     void consider() {
         var now = revision.getAsLong();
         var nanos = nanoTime.getAsLong();
-        if (status.get().leads() && now != lastRevision && nanos - lastNanos >= INTERVAL_NANOS) {
+        long interval = INTERVAL_NANOS * Math.max(1, stateBytes.getAsLong() / BYTES_PER_INTERVAL);
+        if (now != lastRevision && nanos - lastNanos >= interval && leadsOthers.getAsBoolean()) {
             lastNanos = nanos;
             lastRevision = now;
             mark.run();

@@ -2,6 +2,7 @@ package io.concord.server.raft.node;
 
 import io.concord.core.format.FormatException;
 import io.concord.core.format.FormatVersions;
+import io.concord.raft.replica.SnapshotInterval;
 import io.concord.raft.storage.Disk;
 import io.concord.raft.storage.DurableStorage;
 import io.concord.raft.storage.FileDisk;
@@ -18,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.UUID;
 import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /** Opens the data directory of a node and restores its replica, or explains why that is not possible. */
@@ -109,9 +111,11 @@ final class DataDirectory {
      * Returns the configured size of the log between two snapshots, reduced at random by up to a quarter, so that not all members
      * need the space for a snapshot at the same time.
      */
-    static long snapshotLogBytes(NodeConfig config) {
-        var most = config.raft().snapshotLogBytes();
-        return most - (long) (most * Math.random() / SNAPSHOT_SPREAD);
+    static SnapshotInterval snapshotInterval(NodeConfig config, LongSupplier stateBytes) {
+        var raft = config.raft();
+        double share = 1 - Math.random() / SNAPSHOT_SPREAD;
+        return new SnapshotInterval(
+                (long) (share * raft.snapshotLogBytes()), raft.logGrowsWithState() ? share : 0, stateBytes);
     }
 
     private static NodeStartException unusable(String directory, IOException e) {

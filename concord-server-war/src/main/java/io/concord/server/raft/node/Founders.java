@@ -55,7 +55,7 @@ final class Founders {
                 storage,
                 List.copyOf(founders),
                 setup.settings(),
-                setup.snapshotLogBytes(),
+                setup.snapshotInterval(),
                 setup.versions(),
                 setup.completions(),
                 setup.failStop(),

@@ -1,13 +1,18 @@
 package io.concord.server.raft.node;
 
+import io.concord.core.doctor.Fault;
+import io.concord.core.doctor.NodeChecks;
 import io.concord.core.state.Keyspace;
 import io.concord.raft.replica.ReplicaStatus;
 import io.concord.server.config.NodeConfig;
 import io.concord.server.service.MemberReport;
+import io.concord.server.service.cache.KeptCaches;
 import io.concord.server.service.cache.MemoryShares;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The memory that the state and its history may use. The member with the lowest limit decides. */
 record MemoryLimits(
@@ -38,6 +43,25 @@ record MemoryLimits(
     boolean isDiskNearlyFull() {
         return lacksDiskFor(keyspace.view().memoryBytes())
                 || others.freshReports().anyMatch(MemoryLimits::lacksDisk);
+    }
+
+    /** Returns a fault for each member whose disk or memory makes the cluster refuse writes. */
+    Stream<Fault> faults(MemberReport local) {
+        return Stream.concat(Stream.of(local), others.freshReports()).flatMap(report -> fault(report).stream());
+    }
+
+    private Optional<Fault> fault(MemberReport member) {
+        if (lacksDisk(member)) {
+            return Optional.of(NodeChecks.diskFull(member.id()));
+        }
+        var view = keyspace.view();
+        var shares = MemoryShares.of(view, member.memoryBytesMax());
+        if (shares.firm() > shares.limit()) {
+            return Optional.of(NodeChecks.memoryFull(member.id()));
+        }
+        return shares.roomForKeptCaches() <= 0 && KeptCaches.exist(view)
+                ? Optional.of(NodeChecks.memoryFullForCaches(member.id()))
+                : Optional.empty();
     }
 
     /**

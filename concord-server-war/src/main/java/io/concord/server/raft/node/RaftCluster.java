@@ -147,8 +147,11 @@ final class RaftCluster implements Cluster, Quorum {
 
     @Override
     public List<Fault> faultsOfOthers() {
-        return Stream.concat(
-                        secondProcesses.stream(), voters(replica.get()).stream().flatMap(others::faultsOf))
+        return Stream.of(
+                        secondProcesses.stream(),
+                        voters(replica.get()).stream().flatMap(others::faultsOf),
+                        memory.faults(localReport()))
+                .flatMap(faults -> faults)
                 .toList();
     }
 

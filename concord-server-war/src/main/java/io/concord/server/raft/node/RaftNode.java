@@ -270,8 +270,12 @@ public final class RaftNode implements AutoCloseable {
         threads.periodicJobs().every(Ticker.INTERVAL_MILLIS, "tick", ticker::consider);
         threads.periodicJobs().every(NodeCaches.INTERVAL_MILLIS, "caches", caches::pulse);
         threads.periodicJobs().every(REPORT_MILLIS, "instances", caches::pruneReports);
-        var checkpoints =
-                new Checkpoints(member::status, () -> keyspace.view().revision(), System::nanoTime, this::checkpoint);
+        var checkpoints = new Checkpoints(
+                () -> cluster.leads() && cluster.status().members().size() > 1,
+                () -> keyspace.view().revision(),
+                () -> keyspace.view().memoryBytes(),
+                System::nanoTime,
+                this::checkpoint);
         threads.periodicJobs().every(REPORT_MILLIS, "checkpoint", checkpoints::consider);
     }
 
@@ -339,7 +343,7 @@ public final class RaftNode implements AutoCloseable {
                 config.members().stream().map(Member::id).toList(),
                 Settings.of(config.raft().electionTimeout().toMillis())
                         .withAutoReplace(config.raft().autoReplace()),
-                DataDirectory.snapshotLogBytes(config),
+                DataDirectory.snapshotInterval(config, () -> keyspace.view().memoryBytes()),
                 formats.versions(),
                 threads.completions(),
                 failStop,

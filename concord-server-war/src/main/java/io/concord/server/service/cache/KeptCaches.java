@@ -39,6 +39,13 @@ public final class KeptCaches {
                 && addedBytes(put, view) == 0;
     }
 
+    /** Returns whether the store has a kept cache. */
+    public static boolean exist(KeyspaceView view) {
+        return view.namespaces().stream()
+                .map(NamespaceSummary::namespace)
+                .anyMatch(cache -> isKept(cache, view) && !FrameworkCaches.hasState(cache.name()));
+    }
+
     private static Operation unwrapped(Operation operation) {
         return operation instanceof DataOperation.Fill fill ? fill.put() : operation;
     }

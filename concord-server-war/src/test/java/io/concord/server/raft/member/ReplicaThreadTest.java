@@ -10,6 +10,7 @@ import io.concord.raft.consensus.Settings;
 import io.concord.raft.replica.ProposalOutcome;
 import io.concord.raft.replica.Replica;
 import io.concord.raft.replica.ReplicaStatus;
+import io.concord.raft.replica.SnapshotInterval;
 import io.concord.raft.replica.TimedStateMachine;
 import io.concord.raft.storage.DurableStorage;
 import io.concord.raft.storage.FakeDisk;
@@ -172,7 +173,8 @@ class ReplicaThreadTest {
                 on, new DurableStorage.Origin(self.id(), self.incarnation(), true), DurableStorage.Options.DEFAULT);
         var consensus = new Consensus(settings, self, storage, new Random(1), ReplicaThread.nowMillis());
         var host = new ReplicaHost(wire, Runnable::run, running, failStop, new MemberObserver() {});
-        var started = new Replica(consensus, storage, new PickyMachine(), host, settings, 1 << 20, 1);
+        var started =
+                new Replica(consensus, storage, new PickyMachine(), host, settings, SnapshotInterval.fixed(1 << 20), 1);
         running.start(started);
         return started;
     }

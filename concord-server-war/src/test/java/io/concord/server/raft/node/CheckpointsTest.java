@@ -2,19 +2,19 @@ package io.concord.server.raft.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.concord.raft.consensus.Membership;
 import io.concord.raft.replica.ReplicaStatus;
 import java.time.Duration;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** The leader writes a checkpoint once a minute, unless nothing has changed. */
 class CheckpointsTest {
     private ReplicaStatus.Role role = ReplicaStatus.Role.LEADER;
     private long revision = 1;
+    private long stateBytes;
     private long nanos;
     private int marks;
-    private final Checkpoints checkpoints = new Checkpoints(this::status, () -> revision, () -> nanos, () -> marks++);
+    private final Checkpoints checkpoints = new Checkpoints(
+            () -> role == ReplicaStatus.Role.LEADER, () -> revision, () -> stateBytes, () -> nanos, () -> marks++);
 
     @Test
     void a_checkpoint_is_written_once_a_minute_while_entries_change() {
@@ -53,13 +53,19 @@ class CheckpointsTest {
         assertThat(marks).isEqualTo(1);
     }
 
+    @Test
+    void a_large_state_gets_its_checkpoints_less_often() {
+        stateBytes = 1L << 30;
+
+        consider(479);
+        assertThat(marks).isZero();
+
+        consider(1);
+        assertThat(marks).isEqualTo(1);
+    }
+
     private void consider(int secondsLater) {
         nanos += Duration.ofSeconds(secondsLater).toNanos();
         checkpoints.consider();
-    }
-
-    private ReplicaStatus status() {
-        return new ReplicaStatus(
-                role, "n1", 1, true, 1, 1, 1, 1, true, 0, Membership.founding(List.of("n1")), 1, false, null);
     }
 }

@@ -13,7 +13,8 @@ class DataDirectoryTest {
     void members_create_snapshots_at_different_sizes_of_the_log_up_to_the_configured_one() {
         var config = TestNodes.snapshotting(TestNodes.config("n1", List.of(7800), "data-directory-test"), 4_000_000);
 
-        var sizes = LongStream.generate(() -> DataDirectory.snapshotLogBytes(config))
+        var sizes = LongStream.generate(() ->
+                        DataDirectory.snapshotInterval(config, () -> 1L << 30).bytesAfter(1L << 30))
                 .limit(20)
                 .boxed()
                 .toList();

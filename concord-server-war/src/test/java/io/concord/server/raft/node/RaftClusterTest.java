@@ -3,6 +3,7 @@ package io.concord.server.raft.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.concord.core.command.Command;
+import io.concord.core.doctor.NodeChecks;
 import io.concord.core.format.FormatLevel;
 import io.concord.core.state.Keyspace;
 import io.concord.raft.consensus.Membership;
@@ -10,6 +11,7 @@ import io.concord.raft.replica.ReplicaStatus;
 import io.concord.server.TestWrites;
 import io.concord.server.raft.TestNodes;
 import io.concord.server.raft.member.FailStop;
+import io.concord.server.service.ClusterHealth;
 import io.concord.server.service.MemberReport;
 import io.concord.server.service.MemberStatus;
 import java.time.Duration;
@@ -75,6 +77,25 @@ class RaftClusterTest {
 
         cluster.received(memoryReport(400, 399));
         assertThat(cluster.isDiskNearlyFull()).isTrue();
+    }
+
+    @Test
+    void refused_writes_are_a_fault_with_their_cause_until_there_is_room_again() {
+        keyspace.apply(1, TestWrites.put("k", "v", "r-1"));
+        long size = keyspace.view().memoryBytes();
+        cluster.connected(Map.of("n2", 1));
+
+        cluster.received(memoryReport(size, size - 1));
+        assertThat(ClusterHealth.of(cluster).faults()).containsExactly(NodeChecks.diskFull("n2"));
+        assertThat(ClusterHealth.of(cluster).unready())
+                .as("deletions need a ready node")
+                .isEmpty();
+
+        cluster.received(memoryReport(size, size / 2));
+        assertThat(ClusterHealth.of(cluster).faults()).containsExactly(NodeChecks.memoryFull("n2"));
+
+        cluster.received(memoryReport(size, size));
+        assertThat(ClusterHealth.of(cluster).faults()).isEmpty();
     }
 
     /** With the leader's own limit, the history alone could fill a smaller member, and no deletion would help. */

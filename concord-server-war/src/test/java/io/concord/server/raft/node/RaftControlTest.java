@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.concord.core.format.FormatVersions;
 import io.concord.core.state.Keyspace;
 import io.concord.raft.consensus.Settings;
+import io.concord.raft.replica.SnapshotInterval;
 import io.concord.raft.storage.DurableStorage;
 import io.concord.raft.storage.FakeDisk;
 import io.concord.server.raft.TestNodes;
@@ -62,7 +63,7 @@ class RaftControlTest {
                         storage,
                         List.of("n1"),
                         SETTINGS,
-                        1 << 20,
+                        SnapshotInterval.fixed(1 << 20),
                         FormatVersions.CURRENT,
                         threads.completions(),
                         failStop,

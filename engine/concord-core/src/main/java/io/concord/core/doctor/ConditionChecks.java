@@ -10,6 +10,9 @@ import java.util.stream.Stream;
 final class ConditionChecks {
     private static final double PERCENT = 100;
 
+    /** Up to this size, the log needs more disk than a snapshot, and the percentages are enough. */
+    private static final long SMALL_STORE_BYTES = 64 << 20;
+
     private ConditionChecks() {}
 
     static Stream<Finding> of(MemberFacts member, StoreFacts store) {
@@ -81,6 +84,17 @@ final class ConditionChecks {
                     "run 'df -h' for the data directory on its machine");
         }
         double percent = disk.freeBytes() * PERCENT / disk.totalBytes();
+        long storeBytes = member.clusterView().memoryBytes();
+        if (storeBytes > SMALL_STORE_BYTES
+                && percent >= Thresholds.DISK_FREE_PERCENT_WARNING
+                && disk.freeBytes() < storeBytes - disk.logBytes()) {
+            return Finding.warning(
+                    Check.DISK,
+                    Subject.of(member.id()),
+                    Measure.percent(percent, "free, " + Measure.size(disk.freeBytes())),
+                    "enlarge the volume: the next snapshot needs up to " + Measure.size(storeBytes)
+                            + ". If it does not fit, all members refuse writes");
+        }
         return new Finding(
                 Check.DISK,
                 Subject.of(member.id()),
@@ -92,10 +106,13 @@ final class ConditionChecks {
 
     private static Finding log(MemberFacts member) {
         long bytes = member.condition().disk().logBytes();
+        long limit = Math.max(
+                Thresholds.LOG_BYTES_WARNING,
+                Thresholds.LOG_STORES_WARNING * member.clusterView().memoryBytes());
         return new Finding(
                 Check.LOG,
                 Subject.of(member.id()),
-                Verdict.above(bytes, Thresholds.LOG_BYTES_WARNING, Long.MAX_VALUE),
+                Verdict.above(bytes, limit, Long.MAX_VALUE),
                 Measure.bytes(bytes),
                 snapshot(member) + "; if the log stays large, the server's own log says why snapshots fail");
     }
@@ -121,8 +138,8 @@ final class ConditionChecks {
                                         ? ", and " + Measure.size(evictableBytes) + " of evictable caches"
                                         : ""),
                 "find large namespaces with 'concord namespace list'. Make caches evictable, delete entries,"
-                        + " set a time to live or limits, or give"
-                        + " all members more memory, one at a time. At " + Thresholds.MEMORY_PERCENT_CACHES_END
+                        + " set a time to live or limits, or " + NodeChecks.MORE_MEMORY + ". At "
+                        + Thresholds.MEMORY_PERCENT_CACHES_END
                         + " %, caches with evictable=false refuse new entries. At 100 %, writes that need more memory are refused (507)");
     }
 

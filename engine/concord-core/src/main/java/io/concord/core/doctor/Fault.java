@@ -23,7 +23,10 @@ public record Fault(Check check, String subject, Severity severity, String text)
 
     /** Returns whether only a node can find this fault. The other faults follow from the list of members. */
     public boolean isOfNode() {
-        return check == Check.STATE || check == Check.PROGRESS || check == Check.PROCESS;
+        return switch (check) {
+            case STATE, PROGRESS, PROCESS, DISK, MEMORY -> true;
+            default -> false;
+        };
     }
 
     /** Returns the text for a reader who sees several nodes. */

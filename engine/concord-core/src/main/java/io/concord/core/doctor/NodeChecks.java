@@ -7,6 +7,11 @@ import java.util.TreeSet;
 
 /** The faults that a node finds in itself, or in its connections. */
 public final class NodeChecks {
+    /** Says where an operator sets the heap. */
+    public static final String MORE_MEMORY =
+            "give every member more memory, one at a time: raise -Xmx in the line JVM_ARGS of its concord.env,"
+                    + " or the memory limit of its container";
+
     private NodeChecks() {}
 
     public static Fault stopped(String node, String reason) {
@@ -15,6 +20,31 @@ public final class NodeChecks {
 
     public static Fault statesDiffer(String node, String alarm) {
         return new Fault(Check.STATE, node, Severity.DEGRADED, alarm);
+    }
+
+    public static Fault diskFull(String node) {
+        return new Fault(
+                Check.DISK,
+                node,
+                Severity.DEGRADED,
+                "its disk has no room for the next snapshot, so all members refuse writes except deletions");
+    }
+
+    public static Fault memoryFull(String node) {
+        return new Fault(
+                Check.MEMORY,
+                node,
+                Severity.DEGRADED,
+                "the store has filled its memory, so all members refuse writes that add data");
+    }
+
+    public static Fault memoryFullForCaches(String node) {
+        return new Fault(
+                Check.MEMORY,
+                node,
+                Severity.DEGRADED,
+                "the store has filled " + Thresholds.MEMORY_PERCENT_CACHES_END
+                        + " % of its memory, so caches refuse new entries");
     }
 
     public static Fault standstill(String node, Duration time) {
@@ -65,6 +95,9 @@ public final class NodeChecks {
                 "stop the process on the old machine, and keep it from starting again. Do not replace the member";
             case PROGRESS ->
                 "after a start, a member catches up by itself. If this lasts, check the free space and the speed of its disk, and read its log";
+            case DISK ->
+                "enlarge its volume, move other files off it, or delete entries. Writes then continue by themselves";
+            case MEMORY -> "delete entries, or " + MORE_MEMORY;
             default -> "read the log of the member";
         };
         return new Finding(

@@ -42,6 +42,9 @@ public final class Thresholds {
     /** Also in alert ConcordLogGrows. A snapshot should have replaced the log long before. */
     public static final long LOG_BYTES_WARNING = 1L << 30;
 
+    /** Also in alert ConcordLogGrows. A large store gets the warning only when its log has this many times its own size. */
+    public static final long LOG_STORES_WARNING = 2;
+
     /** Also in alert ConcordStoreNearLimit. */
     public static final double MEMORY_PERCENT_WARNING = 80;
 

@@ -105,6 +105,29 @@ class ExaminationTest {
         assertThird(member -> member.logBytes = bytes, Check.LOG, verdict);
     }
 
+    @ParameterizedTest
+    @CsvSource({"20,OK", "21,WARNING"})
+    void a_large_store_may_have_a_log_of_twice_its_size(long gigabytes, Verdict verdict) {
+        var examination = third(member -> {
+            member.memoryBytes = 10L << 30;
+            member.logBytes = gigabytes << 30;
+        });
+
+        assertThat(finding(examination, Check.LOG, N3).verdict()).isEqualTo(verdict);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"500,OK", "501,WARNING"})
+    void a_half_empty_disk_is_a_warning_if_the_next_snapshot_may_not_fit(long bytes, Verdict verdict) {
+        assertThird(
+                member -> {
+                    member.logBytes = 1L << 30;
+                    member.memoryBytes = member.logBytes + bytes;
+                },
+                Check.DISK,
+                verdict);
+    }
+
     @Test
     void advice_names_the_endpoint_of_a_member_if_it_is_known() {
         Consumer<Patient> large = member -> member.logBytes = 2L << 30;

@@ -161,6 +161,11 @@ public final class Consensus {
         }
     }
 
+    /** Returns whether the transport can reach a member. */
+    public boolean isConnected(String id) {
+        return member.connected().contains(id);
+    }
+
     /** Continues from a peer's snapshot that the driver has installed in the storage. */
     public void installed(SnapshotMark mark) {
         member.installed(mark);

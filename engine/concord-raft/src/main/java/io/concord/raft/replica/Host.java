@@ -10,7 +10,7 @@ public interface Host {
     /** Runs a long job on another thread. */
     void inBackground(Runnable job);
 
-    /** Waits for the jobs of {@link #inBackground}, so that their memory is free. May return earlier. */
+    /** Waits for the jobs of {@link #inBackground}, so that their memory is free. Returns earlier if the member stops. */
     default void awaitBackground() {}
 
     /** Runs a short job on the replica's thread, after its present step. */

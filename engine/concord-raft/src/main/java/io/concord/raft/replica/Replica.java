@@ -37,6 +37,9 @@ public final class Replica {
     /** After so many election timeouts in one turn, a member counts as hung and sends no more keep-alives. */
     private static final int BUSY_TIMEOUTS_MAX = 10;
 
+    /** An older checkpoint gets no digest: its state would stay in memory while the rest of a long log replaces it. */
+    private static final long CHECKPOINT_AGE_MILLIS_MAX = 5_000;
+
     /** Guards {@link #applying}. While that is set, the replica's thread leaves {@link #consensus} alone. */
     private final Object applyingLock = new Object();
 
@@ -47,6 +50,7 @@ public final class Replica {
     private final Settings settings;
     private final Proposals proposals = new Proposals();
     private final PendingReads reads;
+    private final LogCompaction compaction;
     private final Snapshots snapshots;
     private final SnapshotTransfers transfers;
     private final Digests digests;
@@ -68,7 +72,6 @@ public final class Replica {
      * Restores the newest snapshot. {@link #settle} applies the later entries that are known to be committed.
      *
      * @param consensus must use the same storage
-     * @param snapshotLogBytes size of the entries that are applied between two snapshots
      * @param firstReadId different in each run of a member
      */
     public Replica(
@@ -77,7 +80,7 @@ public final class Replica {
             TimedStateMachine machine,
             Host host,
             Settings settings,
-            long snapshotLogBytes,
+            SnapshotInterval snapshotInterval,
             long firstReadId) {
         this.consensus = consensus;
         this.storage = storage;
@@ -85,9 +88,9 @@ public final class Replica {
         this.host = host;
         this.settings = settings;
         this.reads = new PendingReads(firstReadId);
-        this.snapshots = new Snapshots(
-                storage, machine, host, settings.electionMillis(), snapshotLogBytes, consensus::sharedIndex);
         this.transfers = new SnapshotTransfers(storage, consensus, host, settings.electionMillis());
+        this.compaction = new LogCompaction(storage, snapshotInterval, transfers);
+        this.snapshots = new Snapshots(storage, machine, host, settings.electionMillis(), compaction);
         this.digests = new Digests(host);
         storage.formatLevel(formatLevel());
         if (storage.snapshot() != null) {
@@ -112,6 +115,7 @@ public final class Replica {
     public void tick(long now) {
         consensus.tick(now);
         transfers.tick(now);
+        compaction.step();
         if (now - askedMillis >= settings.heartbeatMillis()) {
             askedMillis = now;
             reads.askAgain(consensus::read);
@@ -325,6 +329,7 @@ public final class Replica {
             appliedIndex = source.mark().index();
             appliedTerm = source.mark().term();
             appliedTimeMillis = source.mark().timeMillis();
+            compaction.loaded(source.totalBytes());
         } catch (IOException e) {
             throw new UncheckedIOException("the snapshot cannot be read", e);
         } catch (Exception e) {
@@ -356,7 +361,7 @@ public final class Replica {
                 appliedIndex = entry.index();
                 appliedTerm = entry.term();
                 appliedTimeMillis = entry.timeMillis();
-                snapshots.applied(entry.bytes());
+                compaction.applied(entry.bytes());
                 proposals.applied(entry.index(), entry.term(), answer);
             }
         }
@@ -377,7 +382,8 @@ public final class Replica {
                 applying(false);
             }
         }
-        if (entry.kind() == Entry.Kind.CHECKPOINT) {
+        if (entry.kind() == Entry.Kind.CHECKPOINT
+                && storage.lastTimeMillis() - entry.timeMillis() <= CHECKPOINT_AGE_MILLIS_MAX) {
             digests.add(
                     entry.index(),
                     machine.freeze(consensus.membershipAt(entry.index()).formatLevel()));

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The snapshot files that this member sends as leader or receives as follower. */
 final class SnapshotTransfers {
-    /** Number of election timeouts without progress after which a transfer has failed. Restoring a large state takes a while. */
+    /** Number of election timeouts without progress after which a transfer has failed. */
     private static final int STUCK_ELECTIONS = 60;
 
     /** The last failure to store the snapshot at an index. */
@@ -49,29 +49,41 @@ final class SnapshotTransfers {
 
     void onProgress(Envelope envelope, Message.SnapshotProgress progress, long now) {
         var transfer = sending.get(envelope.from());
-        if (transfer != null
-                && transfer.index() == progress.index()
-                && transfer.received(progress.receivedBytes(), now)) {
-            sendChunk(envelope.from(), transfer, now);
+        if (transfer != null && transfer.index() == progress.index()) {
+            transfer.received(progress.receivedBytes(), now);
+            while (transfer.maySend()) {
+                sendChunk(envelope.from(), transfer, now);
+            }
         }
+    }
+
+    /** Like {@link Consensus#sharedIndex}, but also counts a receiver that has lost its connection for a moment. */
+    long sharedIndex() {
+        return sending.values().stream()
+                .mapToLong(SnapshotSending::index)
+                .filter(index -> index >= storage.firstIndex() - 1)
+                .reduce(consensus.sharedIndex(), Math::min);
     }
 
     /** Resends lost pieces and gives up transfers that are stuck. Ends all transfers if this member no longer leads. */
     void tick(long now) {
-        if (!consensus.isLeader()) {
-            sending.values().forEach(SnapshotSending::close);
-            sending.clear();
-            return;
+        if (receivingIndex <= consensus.commitIndex()) {
+            // Another leader has sent the entries instead.
+            stopReceiving();
         }
         for (var to : sending.keySet().toArray(String[]::new)) {
             var transfer = Objects.requireNonNull(sending.get(to));
-            if (consensus.matchIndices().getOrDefault(to, 0L) >= transfer.index()) {
+            if (consensus.isConnected(to)) {
+                transfer.receiverIsConnected(now);
+            }
+            if (!consensus.isLeader() || consensus.matchIndices().getOrDefault(to, 0L) >= transfer.index()) {
                 stopSending(to);
             } else if (transfer.isStuck(STUCK_ELECTIONS * electionMillis, now)) {
                 host.notice("the snapshot at " + transfer.index() + " does not reach " + to + "; starting again");
                 stopSending(to);
                 consensus.snapshotFailed(to);
             } else if (transfer.isLate(electionMillis, now)) {
+                transfer.rewind();
                 sendChunk(to, transfer, now);
             }
         }
@@ -181,7 +193,7 @@ final class SnapshotTransfers {
     private void stopSending(String to) {
         var transfer = sending.remove(to);
         if (transfer != null) {
-            transfer.close();
+            host.inBackground(transfer::close);
         }
     }
 }

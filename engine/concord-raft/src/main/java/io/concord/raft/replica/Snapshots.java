@@ -8,78 +8,44 @@ import java.nio.channels.ClosedByInterruptException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.LongSupplier;
 
 /**
  * The snapshots that this member makes of its own state: frozen at no cost, written by another thread, and installed once they
- * are on disk. The log keeps the entries since the previous snapshot, for members that are slightly behind.
+ * are on disk.
  */
 final class Snapshots {
     /** Number of election timeouts after which a snapshot that could not be stored is tried again. */
     static final int RETRY_ELECTIONS = 10;
 
-    /** Number of times that the free space is checked while the log grows to the size at which a snapshot is due. */
-    private static final int SPACE_CHECKS = 8;
-
     private final DurableStorage storage;
     private final TimedStateMachine machine;
     private final Host host;
     private final long electionMillis;
-    private final long logBytes;
-    private final LongSupplier sharedIndex;
+    private final LogCompaction compaction;
     private final List<CompletableFuture<Long>> waiting = new ArrayList<>();
     private boolean underWay;
     private boolean failed;
     private long begunMillis;
-    private long bytesSince;
-    private long nextSpaceCheck;
-    private boolean spaceIsShort;
 
-    /**
-     * Creates no snapshot yet.
-     *
-     * @param logBytes size of the applied entries after which a snapshot is due
-     * @param sharedIndex returns the index up to which all reachable members have the log
-     */
     Snapshots(
             DurableStorage storage,
             TimedStateMachine machine,
             Host host,
             long electionMillis,
-            long logBytes,
-            LongSupplier sharedIndex) {
+            LogCompaction compaction) {
         this.storage = storage;
         this.machine = machine;
         this.host = host;
         this.electionMillis = electionMillis;
-        this.logBytes = logBytes;
-        this.sharedIndex = sharedIndex;
-        this.nextSpaceCheck = logBytes / SPACE_CHECKS;
-    }
-
-    void applied(int bytes) {
-        bytesSince += bytes;
-        if (bytesSince >= nextSpaceCheck) {
-            nextSpaceCheck = bytesSince + logBytes / SPACE_CHECKS;
-            spaceIsShort = spaceWillBeShort();
-        }
-    }
-
-    /** Returns whether the next snapshot might not fit on the disk any more once the log has reached its usual size. */
-    private boolean spaceWillBeShort() {
-        long snapshotBytes = 0;
-        if (storage.snapshot() != null) {
-            try (var present = storage.openSnapshot()) {
-                snapshotBytes = present.totalBytes();
-            }
-        }
-        return storage.freeBytes() - (logBytes - bytesSince) < snapshotBytes + logBytes;
+        this.compaction = compaction;
     }
 
     boolean isDue(long now) {
-        var due =
-                failed ? now - begunMillis >= RETRY_ELECTIONS * electionMillis : spaceIsShort || bytesSince >= logBytes;
-        return !underWay && (due || !waiting.isEmpty());
+        if (underWay) {
+            return false;
+        }
+        return !waiting.isEmpty()
+                || (failed ? now - begunMillis >= RETRY_ELECTIONS * electionMillis : compaction.needsSnapshot());
     }
 
     /** Returns whether the last attempt failed. The log grows until one succeeds. */
@@ -101,9 +67,7 @@ final class Snapshots {
             return;
         }
         begunMillis = now;
-        bytesSince = 0;
-        nextSpaceCheck = logBytes / SPACE_CHECKS;
-        spaceIsShort = false;
+        compaction.restartInterval();
         SnapshotSink sink;
         try {
             sink = storage.beginSnapshot(mark);
@@ -117,19 +81,7 @@ final class Snapshots {
             try {
                 frozen.writeTo(sink.stream());
                 sink.finish();
-                host.onReplicaThread(() -> {
-                    underWay = false;
-                    failed = false;
-                    var newest = storage.snapshot();
-                    if (newest == null || newest.index() < mark.index()) {
-                        storage.install(sink);
-                        storage.compactTo(newest == null ? 0 : dispensable(newest.index(), sink.bytes()));
-                        host.snapshotCreated(mark.index());
-                    } else {
-                        sink.close();
-                    }
-                    answer(mark.index());
-                });
+                host.onReplicaThread(() -> install(sink, mark.index()));
             } catch (ClosedByInterruptException theNodeStops) {
                 sink.close();
             } catch (IOException e) {
@@ -139,6 +91,25 @@ final class Snapshots {
                 host.fail("a snapshot could not be written", e);
             }
         });
+    }
+
+    private void install(SnapshotSink finished, long index) {
+        underWay = false;
+        failed = false;
+        var previous = storage.snapshot() == null ? null : storage.openSnapshot();
+        long previousIndex = previous == null ? 0 : previous.mark().index();
+        if (previousIndex < index) {
+            storage.install(finished);
+            compaction.created(previousIndex, index, finished.bytes());
+            host.snapshotCreated(index);
+        } else {
+            host.inBackground(finished::discard);
+        }
+        if (previous != null) {
+            // Deleting an open file is quick, because only its last close frees the space.
+            host.inBackground(previous::close);
+        }
+        answer(index);
     }
 
     /**
@@ -157,16 +128,6 @@ final class Snapshots {
                 + storage.logBytes() + " bytes until a snapshot succeeds: free some disk space");
         waiting.forEach(done -> done.completeExceptionally(reason));
         waiting.clear();
-    }
-
-    /**
-     * Returns the index up to which the log may be removed. The log keeps what a reachable member still lacks, for example while
-     * that member receives a snapshot. Otherwise the member would need another snapshot afterwards, and then another, as long as
-     * there are many writes. But if the log is larger than the snapshot, a snapshot is the quicker way, and the log keeps nothing
-     * for such members.
-     */
-    private long dispensable(long index, long snapshotBytes) {
-        return storage.logBytes() > snapshotBytes ? index : Math.min(index, sharedIndex.getAsLong());
     }
 
     private void answer(long index) {

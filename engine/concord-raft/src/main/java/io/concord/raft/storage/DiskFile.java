@@ -12,6 +12,15 @@ public interface DiskFile extends Closeable {
     /** Writes all remaining bytes of the buffer. */
     void write(ByteBuffer from, long position) throws IOException;
 
+    /** Writes a part of a large file, and syncs after every 8 MiB. One sync of gigabytes would hold up the syncs of the log. */
+    default void writeSyncing(ByteBuffer from, long position) throws IOException {
+        long end = position + from.remaining();
+        write(from, position);
+        if (end >> 23 != position >> 23) {
+            sync();
+        }
+    }
+
     void truncate(long size) throws IOException;
 
     long size() throws IOException;

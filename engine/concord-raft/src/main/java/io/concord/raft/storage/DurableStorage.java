@@ -247,6 +247,17 @@ public final class DurableStorage implements RaftStorage, AutoCloseable {
         return log.bytes();
     }
 
+    /** Returns the last index in the oldest files of the log that have this many bytes together; 0 if that needs no file. */
+    public long lastIndexOfOldest(long bytes) {
+        operations.check();
+        return log.lastIndexOfOldest(bytes);
+    }
+
+    /** Returns the size of the largest replaced snapshot that is still open. Its space is free once it is closed. */
+    public long replacedSnapshotBytes() {
+        return snapshots.replacedBytes();
+    }
+
     /** Returns the free space of the disk in bytes; for any thread. */
     public long freeBytes() {
         return disk.freeBytes();

@@ -185,6 +185,18 @@ final class SegmentedLog {
         }
     }
 
+    /** See {@link DurableStorage#lastIndexOfOldest}. */
+    long lastIndexOfOldest(long bytes) {
+        long index = 0;
+        long left = bytes;
+        for (var oldest = segments.values().iterator(); left > 0 && oldest.hasNext(); ) {
+            var segment = oldest.next();
+            index = segment.lastIndex();
+            left -= segment.end();
+        }
+        return index;
+    }
+
     /** Deletes the segments that end at or before an index, except the newest one. */
     void compactTo(long index) throws IOException {
         while (segments.size() > 1 && segments.firstEntry().getValue().lastIndex() <= index) {

@@ -4,12 +4,15 @@ import io.concord.core.format.FormatException;
 import io.concord.core.format.FormatVersions;
 import io.concord.raft.consensus.SnapshotMark;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps the newest snapshot. The previous one is deleted only after the new one is on disk under its final name. */
 final class SnapshotFiles {
     private final Disk disk;
     private final FormatVersions known;
+    private final List<SnapshotSource> opened = new ArrayList<>();
     private @Nullable SnapshotMark newest;
 
     /** Finds the newest snapshot and deletes the files that a killed process has left behind. */
@@ -63,7 +66,20 @@ final class SnapshotFiles {
     }
 
     SnapshotSource open() throws IOException {
-        return open(SnapshotFormat.name(requireOne().index()));
+        var source = open(SnapshotFormat.name(requireOne().index()));
+        opened.removeIf(SnapshotSource::isClosed);
+        opened.add(source);
+        return source;
+    }
+
+    /** See {@link DurableStorage#replacedSnapshotBytes}. */
+    long replacedBytes() {
+        return opened.stream()
+                .filter(source -> !source.isClosed()
+                        && source.mark().index() < requireOne().index())
+                .mapToLong(SnapshotSource::totalBytes)
+                .max()
+                .orElse(0);
     }
 
     private SnapshotSource open(String name) throws IOException {

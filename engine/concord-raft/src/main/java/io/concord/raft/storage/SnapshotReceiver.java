@@ -44,7 +44,7 @@ public final class SnapshotReceiver implements AutoCloseable {
             throw new IllegalArgumentException("piece at byte " + offset + " does not follow byte " + received);
         }
         reserve.requireBeside(totalBytes - received);
-        file.write(ByteBuffer.wrap(bytes), offset);
+        file.writeSyncing(ByteBuffer.wrap(bytes), offset);
         received += bytes.length;
     }
 

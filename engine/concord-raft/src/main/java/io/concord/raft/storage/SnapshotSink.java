@@ -112,7 +112,7 @@ public final class SnapshotSink implements AutoCloseable {
     private void flush() throws IOException {
         reserve.requireBeside(buffer.position());
         var length = buffer.flip().remaining();
-        file.write(buffer, position);
+        file.writeSyncing(buffer, position);
         position += length;
         buffer.clear();
     }

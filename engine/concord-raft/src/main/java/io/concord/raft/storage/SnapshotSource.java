@@ -17,6 +17,7 @@ public final class SnapshotSource implements AutoCloseable {
     private final DiskFile file;
     private final SnapshotFormat.Frame frame;
     private final long totalBytes;
+    private volatile boolean closed;
 
     private SnapshotSource(String path, DiskFile file, FormatVersions known) throws IOException {
         this.path = path;
@@ -75,6 +76,11 @@ public final class SnapshotSource implements AutoCloseable {
         }
     }
 
+    boolean isClosed() {
+        return closed;
+    }
+
+    /** Frees the space of a replaced snapshot, which takes about a second for each gigabyte; for any thread. */
     @Override
     public void close() {
         try {
@@ -82,6 +88,7 @@ public final class SnapshotSource implements AutoCloseable {
         } catch (IOException e) {
             // Ignored: the file was only read.
         }
+        closed = true;
     }
 
     private final class Content extends InputStream {

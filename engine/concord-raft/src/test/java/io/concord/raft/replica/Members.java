@@ -31,12 +31,13 @@ final class Members {
     private static final int STEPS_MAX = 5_000;
 
     private final List<String> founders;
-    private final long snapshotLogBytes;
+    private final SnapshotInterval interval;
     private final int stateBytes;
     private final Map<String, FakeDisk> disks = new TreeMap<>();
     private final Map<String, Member> up = new TreeMap<>();
     private List<Envelope> wire = new ArrayList<>();
     private boolean holdingEntries;
+    private long loadMillis;
     private long now;
     private int starts;
 
@@ -47,8 +48,12 @@ final class Members {
      * @param stateBytes size of the state in a snapshot
      */
     Members(List<String> founders, long snapshotLogBytes, int stateBytes) {
+        this(founders, SnapshotInterval.fixed(snapshotLogBytes), stateBytes);
+    }
+
+    Members(List<String> founders, SnapshotInterval interval, int stateBytes) {
         this.founders = founders;
-        this.snapshotLogBytes = snapshotLogBytes;
+        this.interval = interval;
         this.stateBytes = stateBytes;
     }
 
@@ -70,6 +75,11 @@ final class Members {
     /** Withholds entries from all members, or delivers them again. */
     void holdEntries(boolean hold) {
         holdingEntries = hold;
+    }
+
+    /** Makes each member silent for this long after it has received a snapshot. */
+    void loadSnapshotsIn(long millis) {
+        loadMillis = millis;
     }
 
     Member member(String id) {
@@ -116,7 +126,7 @@ final class Members {
         wire = new ArrayList<>();
         for (var envelope : arriving) {
             var to = up.get(envelope.to());
-            if (to != null && !(holdingEntries && envelope.message() instanceof Message.Append)) {
+            if (to != null && !to.isLoading() && !(holdingEntries && envelope.message() instanceof Message.Append)) {
                 to.replica.receive(envelope, now);
             }
         }
@@ -129,6 +139,7 @@ final class Members {
         private final DurableStorage storage;
         private final Replica replica;
         private List<Runnable> jobs = new ArrayList<>();
+        private long loadedMillis;
         private int digests;
         private int warnings;
         private int snapshotsInstalled;
@@ -153,7 +164,7 @@ final class Members {
                     new Bytes(),
                     this,
                     SETTINGS,
-                    snapshotLogBytes,
+                    interval,
                     starts * 1_000_000L);
         }
 
@@ -189,7 +200,18 @@ final class Members {
             replica.checkpoint(now);
         }
 
+        boolean isLoading() {
+            return now < loadedMillis;
+        }
+
+        long logBytes() {
+            return storage.logBytes();
+        }
+
         private void takeTurn() {
+            if (isLoading()) {
+                return;
+            }
             var due = jobs;
             jobs = new ArrayList<>();
             due.forEach(Runnable::run);
@@ -232,6 +254,7 @@ final class Members {
         @Override
         public void snapshotInstalled(long index, String from) {
             snapshotsInstalled++;
+            loadedMillis = now + loadMillis;
         }
 
         @Override

@@ -10,6 +10,7 @@ import io.concord.raft.consensus.Settings;
 import io.concord.raft.replica.Host;
 import io.concord.raft.replica.Replica;
 import io.concord.raft.replica.ReplicaStatus;
+import io.concord.raft.replica.SnapshotInterval;
 import io.concord.raft.storage.DurableStorage;
 import io.concord.raft.storage.FakeDisk;
 import java.io.IOException;
@@ -157,7 +158,7 @@ final class SimulatedMember {
                     machine,
                     new SimulatedHost(run),
                     world.settings(),
-                    SNAPSHOT_LOG_BYTES,
+                    new SnapshotInterval(SNAPSHOT_LOG_BYTES, 1, () -> 3 * SNAPSHOT_LOG_BYTES),
                     random.nextLong());
             inbox = new ArrayList<>();
             var ids = connected;
