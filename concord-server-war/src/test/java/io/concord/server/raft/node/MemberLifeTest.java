@@ -14,6 +14,8 @@ import io.concord.server.raft.NodeStartException;
 import io.concord.server.raft.TestNodes;
 import io.concord.server.service.RequestFailure;
 import java.io.IOException;
+import java.lang.ref.Reference;
+import java.lang.ref.WeakReference;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -46,6 +48,27 @@ class MemberLifeTest {
     @AfterAll
     void stop() {
         cluster.close();
+    }
+
+    /** Otherwise it would need twice the leader's heap. Closing the node stops its thread, as the loading of a snapshot does. */
+    @Test
+    void a_follower_keeps_no_entry_of_the_state_that_it_drops_for_a_snapshot() {
+        var id = followerId();
+        var follower = cluster.node(id);
+        NodeCluster.put(cluster.leader(), "dropped", "v");
+        var entry = new WeakReference<>(NodeCluster.view(follower)
+                .get(Namespace.DEFAULT, new Key("dropped"))
+                .orElseThrow());
+        cluster.stop(id);
+        cluster.start(id);
+
+        follower.keyspace().unload();
+
+        await().atMost(NodeCluster.TIMEOUT).until(() -> {
+            System.gc();
+            return entry.get() == null;
+        });
+        Reference.reachabilityFence(follower);
     }
 
     /** The node is configured to found a cluster, as at its first start. */

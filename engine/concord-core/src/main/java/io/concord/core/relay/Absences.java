@@ -67,7 +67,8 @@ public final class Absences {
 
     synchronized void advance(Subscriptions view, long nowMillis) {
         var before = last;
-        last = view;
+        // A member that loads a snapshot needs the memory of its old entries before the next view.
+        last = view.withoutEntries();
         if (before == null || view.hasSameSubscribers(before)) {
             return;
         }

@@ -26,9 +26,18 @@ public final class Subscriptions {
     private final Invalidations invalidations;
 
     Subscriptions(State state) {
-        this.revision = state.revision();
-        this.contents = state.contents();
-        this.invalidations = state.invalidations();
+        this(state.revision(), state.contents(), state.invalidations());
+    }
+
+    private Subscriptions(long revision, Contents contents, Invalidations invalidations) {
+        this.revision = revision;
+        this.contents = contents;
+        this.invalidations = invalidations;
+    }
+
+    /** Returns a copy that keeps no entries in memory, and knows no maximum ages. */
+    public Subscriptions withoutEntries() {
+        return new Subscriptions(revision, Contents.EMPTY, invalidations);
     }
 
     /** Returns the subscribers by ascending id. */
