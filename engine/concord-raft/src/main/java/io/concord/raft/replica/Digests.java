@@ -20,6 +20,7 @@ final class Digests {
     }
 
     void add(long index, TimedStateMachine.Frozen state) {
+        skipNext();
         next = new Place(index, state);
         if (!underWay) {
             begin();
@@ -28,6 +29,9 @@ final class Digests {
 
     /** Drops the checkpoint that waits for its digest. */
     void skipNext() {
+        if (next != null) {
+            next.state().discard();
+        }
         next = null;
     }
 

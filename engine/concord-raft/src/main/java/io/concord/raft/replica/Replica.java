@@ -353,8 +353,11 @@ public final class Replica {
     }
 
     private void apply() {
-        while (appliedIndex < consensus.commitIndex()) {
+        while (appliedIndex < consensus.commitIndex() && !machine.isPaused()) {
             for (var entry : storage.entries(appliedIndex + 1, consensus.commitIndex(), APPLY_BYTES)) {
+                if (machine.isPaused()) {
+                    return;
+                }
                 int formatLevel = consensus.membershipAt(entry.index()).formatLevel();
                 machine.advance(entry.index(), entry.timeMillis(), formatLevel);
                 var answer = apply(entry);

@@ -36,11 +36,22 @@ public interface TimedStateMachine extends StateMachine {
         return answer;
     }
 
-    /** A state that no longer changes. */
+    /**
+     * Returns whether the next entry must wait, because {@link Frozen} states retain too much memory. Meanwhile the member still
+     * votes, stores entries and sends heartbeats.
+     */
+    default boolean isPaused() {
+        return false;
+    }
+
+    /** A state that no longer changes. The replica calls exactly one of its methods, once. */
     interface Frozen {
         void writeTo(OutputStream out) throws IOException;
 
         /** Returns a digest that is equal for equal states. Reads the whole state. */
         byte[] digest();
+
+        /** Releases a state that will not be read. */
+        default void discard() {}
     }
 }

@@ -69,6 +69,27 @@ class CatchingUpTest {
         assertThat(status.undecidedEntries()).isEqualTo(2);
     }
 
+    @Test
+    void paused_state_machines_cause_no_election_and_catch_up_later() {
+        var members = new Members(List.of("n1", "n2"), 1 << 20, 1);
+        members.start("n1");
+        members.start("n2");
+        members.runUntil(members::agree);
+        var before = members.leader().status();
+
+        members.pauseMachines(true);
+        for (var i = 0; i < 400; i++) {
+            members.leader().checkpoint();
+            members.step();
+        }
+        assertThat(members.leader().status().appliedIndex()).isEqualTo(before.appliedIndex());
+
+        members.pauseMachines(false);
+        members.runUntil(() ->
+                members.member("n1").digests() + members.member("n2").digests() + members.discardedStates() == 2 * 400);
+        assertThat(members.leader().status().term()).isEqualTo(before.term());
+    }
+
     /** A digest reads the whole state, so one for each minute of the log would take hours. */
     @Test
     void a_member_that_replays_its_log_skips_old_checkpoints() {

@@ -38,6 +38,8 @@ final class Members {
     private List<Envelope> wire = new ArrayList<>();
     private boolean holdingEntries;
     private long loadMillis;
+    private boolean isPaused;
+    private int discardedStates;
     private long now;
     private int starts;
 
@@ -80,6 +82,14 @@ final class Members {
     /** Makes each member silent for this long after it has received a snapshot. */
     void loadSnapshotsIn(long millis) {
         loadMillis = millis;
+    }
+
+    void pauseMachines(boolean pause) {
+        isPaused = pause;
+    }
+
+    int discardedStates() {
+        return discardedStates;
     }
 
     Member member(String id) {
@@ -279,6 +289,11 @@ final class Members {
         public void advance(long index, long timeMillis, int formatLevel) {}
 
         @Override
+        public boolean isPaused() {
+            return isPaused;
+        }
+
+        @Override
         public Frozen freeze(int formatLevel) {
             return new Frozen() {
                 @Override
@@ -289,6 +304,11 @@ final class Members {
                 @Override
                 public byte[] digest() {
                     return new byte[1];
+                }
+
+                @Override
+                public void discard() {
+                    discardedStates++;
                 }
             };
         }
