@@ -206,7 +206,8 @@ public final class Node implements AutoCloseable {
                 new MemoryGuard(
                         () -> log.localView().memoryBytes(),
                         member.cluster()::memoryBytesMax,
-                        member.cluster()::isDiskNearlyFull),
+                        member.cluster()::isDiskNearlyFull,
+                        member.openViews()),
                 access,
                 member.cacheUse(),
                 member.subscribers().confirmations());

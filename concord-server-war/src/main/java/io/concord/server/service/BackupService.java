@@ -4,12 +4,15 @@ import io.concord.core.backup.BackupHeader;
 import io.concord.core.format.FormatLevel;
 import io.concord.core.model.CacheKeys;
 import io.concord.core.model.KeyRange;
+import io.concord.core.state.Backup;
 import io.concord.core.state.EntryRange;
 import io.concord.core.state.KeyspaceView;
+import io.concord.core.state.RetainedMemory;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.IntSupplier;
 import java.util.stream.StreamSupport;
 
 /** Makes backups and supports restores on behalf of an administrator. */
@@ -24,9 +27,17 @@ public final class BackupService {
         this.clock = clock;
     }
 
-    /** Returns a backup that contains every write acknowledged before the call. */
-    public CompletionStage<OnlineBackup> backUp(Caller caller, Deadline deadline) {
-        return store.readAsAdministrator(caller, deadline).thenApply(view -> new OnlineBackup(header(view), view));
+    /**
+     * Returns a backup that contains every write acknowledged before the call.
+     *
+     * @param levelMax returns the format level of the release that must be able to read it
+     */
+    public CompletionStage<OnlineBackup> backUp(Caller caller, Deadline deadline, IntSupplier levelMax) {
+        return store.readAsAdministrator(caller, deadline).thenApply(view -> {
+            var backup = new Backup(view, header(view), levelMax.getAsInt());
+            return new OnlineBackup(
+                    backup.head(), new ViewStream<>(store.openViews(), "a backup", RetainedMemory.of(view), backup));
+        });
     }
 
     /** Returns the level of a backup with all data. Until an upgrade is finished, the earlier release must be able to read it. */

@@ -52,6 +52,7 @@ public final class MemoryGuard {
     private final LongSupplier usedBytes;
     private final LongSupplier limitBytes;
     private final BooleanSupplier isDiskNearlyFull;
+    private final OpenViews openViews;
     private final AtomicBoolean warned = new AtomicBoolean();
 
     /** The growth of kept caches by this node's writes under way. Without it, a burst would fill the store. */
@@ -59,7 +60,7 @@ public final class MemoryGuard {
 
     /** Creates the guard of a store without a disk. */
     public MemoryGuard(LongSupplier usedBytes, LongSupplier limitBytes) {
-        this(usedBytes, limitBytes, () -> false);
+        this(usedBytes, limitBytes, () -> false, new OpenViews(Long.MAX_VALUE, 0));
     }
 
     /**
@@ -67,16 +68,25 @@ public final class MemoryGuard {
      * @param limitBytes how much it may use
      * @param isDiskNearlyFull see {@link Cluster#isDiskNearlyFull}
      */
-    public MemoryGuard(LongSupplier usedBytes, LongSupplier limitBytes, BooleanSupplier isDiskNearlyFull) {
+    public MemoryGuard(
+            LongSupplier usedBytes, LongSupplier limitBytes, BooleanSupplier isDiskNearlyFull, OpenViews openViews) {
+        this.openViews = openViews;
         this.isDiskNearlyFull = isDiskNearlyFull;
         this.usedBytes = usedBytes;
         this.limitBytes = limitBytes;
     }
 
-    /** Returns whether an operation lacks room that the leader is about to make. */
+    OpenViews openViews() {
+        return openViews;
+    }
+
+    /** Returns whether an operation lacks room that the leader, or the end of a snapshot, is about to make. */
     boolean awaitsRoom(Operation operation, KeyspaceView view) {
         if (!operation.grows()) {
             return false;
+        }
+        if (openViews.isNearlyFull()) {
+            return true;
         }
         var shares = shares(view);
         return fillsCache(operation, view)

@@ -11,6 +11,7 @@ import io.concord.core.command.LeasePermissions;
 import io.concord.core.command.Origin;
 import io.concord.core.model.Entry;
 import io.concord.core.model.EntryName;
+import io.concord.core.model.KeyRange;
 import io.concord.core.model.Namespace;
 import io.concord.core.model.Precondition;
 import io.concord.core.model.RequestId;
@@ -23,6 +24,7 @@ import io.concord.core.protocol.ErrorCode;
 import io.concord.core.protocol.batch.BatchOutcome;
 import io.concord.core.state.KeyspaceView;
 import io.concord.core.state.Preview;
+import io.concord.core.state.RetainedMemory;
 import io.concord.server.service.cache.CacheUse;
 import java.time.Clock;
 import java.time.Instant;
@@ -88,6 +90,19 @@ public final class StoreService {
 
     public CacheUse cacheUse() {
         return cacheUse;
+    }
+
+    OpenViews openViews() {
+        return memory.openViews();
+    }
+
+    /** Returns the entries of a range for a caller that may read slowly. */
+    public ViewStream<Entry> stream(KeyspaceView view, Namespace namespace, KeyRange keys) {
+        return new ViewStream<>(
+                openViews(),
+                "a list of the namespace '" + namespace + "'",
+                RetainedMemory.of(view, namespace, keys),
+                view.range(namespace, keys).iterator());
     }
 
     Confirmations confirmations() {

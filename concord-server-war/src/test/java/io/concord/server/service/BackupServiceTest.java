@@ -58,12 +58,12 @@ class BackupServiceTest {
     void a_backup_names_its_origin_and_replaces_later_writes_when_restored() throws IOException {
         put("hello");
         var backup = backups()
-                .backUp(caller(Role.ADMIN), deadline())
+                .backUp(caller(Role.ADMIN), deadline(), FormatVersions.CURRENT::newestLevel)
                 .toCompletableFuture()
                 .join();
         put("later");
         var file = new ByteArrayOutputStream();
-        backup.writeTo(file, FormatVersions.CURRENT.newestLevel());
+        backup.writeTo(file);
         var reader = new BackupReader(new ByteArrayInputStream(file.toByteArray()));
         var records = new ArrayList<BackupRecord>();
         for (byte[] record = reader.next(); record != null; record = reader.next()) {
@@ -94,7 +94,8 @@ class BackupServiceTest {
         var context = new WriteContext(caller(role), new RequestId("r"), deadline());
         var record = List.<BackupRecord>of(stored("x"));
 
-        assertThat(code(() -> backups().backUp(caller(role), deadline()))).isEqualTo(ErrorCode.FORBIDDEN);
+        assertThat(code(() -> backups().backUp(caller(role), deadline(), () -> 1)))
+                .isEqualTo(ErrorCode.FORBIDDEN);
         for (var operation : List.of(
                 new Administration.BeginRestore(1, 0, true),
                 new Administration.RestorePart(1, 0, record),

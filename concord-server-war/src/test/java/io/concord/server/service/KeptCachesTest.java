@@ -52,7 +52,11 @@ class KeptCachesTest {
             log,
             Clock.systemUTC(),
             new StoreLimits(1 << 20, 10, 1 << 20),
-            new MemoryGuard(() -> log.localView().memoryBytes(), () -> limitBytes, () -> isDiskNearlyFull));
+            new MemoryGuard(
+                    () -> log.localView().memoryBytes(),
+                    () -> limitBytes,
+                    () -> isDiskNearlyFull,
+                    new OpenViews(Long.MAX_VALUE, 0)));
 
     @BeforeEach
     void openCodes() {

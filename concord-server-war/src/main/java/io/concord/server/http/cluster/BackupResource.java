@@ -48,16 +48,16 @@ public class BackupResource extends StoreResource {
         int level = query.flag(QueryParameters.MAX_AGE) ? FormatLevel.FOURTH : withoutMaxAge;
         boolean withTokens = query.flag(QueryParameters.TOKENS);
         return streams.continued(
-                backups.backUp(caller(), requests.deadline(query)),
-                backup -> response(backup, withTokens ? backups.fullLevel() : level));
+                backups.backUp(caller(), requests.deadline(query), () -> withTokens ? backups.fullLevel() : level),
+                BackupResource::response);
     }
 
-    private static Response response(OnlineBackup backup, int level) {
-        StreamingOutput body = out -> backup.writeTo(out, level);
+    private static Response response(OnlineBackup backup) {
+        StreamingOutput body = backup::writeTo;
         return Response.ok(body)
                 .header(HttpHeaders.CONTENT_TYPE, BackupWriter.MEDIA_TYPE)
                 .header(HttpHeaders.CACHE_CONTROL, "no-store")
-                .header(Headers.REVISION, backup.header().revision())
+                .header(Headers.REVISION, backup.head().header().revision())
                 .build();
     }
 }

@@ -1,6 +1,7 @@
 package io.concord.server.http.entries;
 
 import io.concord.core.model.Entry;
+import io.concord.server.service.ViewStream;
 import jakarta.json.JsonObject;
 import jakarta.ws.rs.core.StreamingOutput;
 import java.io.IOException;
@@ -9,13 +10,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.function.Function;
 
 /** Writes entries one by one, each as a line of JSON, so that even a large number of them needs little memory. */
-record EntryStream(Iterable<Entry> entries, Function<Entry, JsonObject> json) implements StreamingOutput {
+record EntryStream(ViewStream<Entry> entries, Function<Entry, JsonObject> json) implements StreamingOutput {
     @Override
     public void write(OutputStream out) throws IOException {
-        for (var entry : entries) {
+        entries.writeTo(entry -> {
             out.write(json.apply(entry).toString().getBytes(StandardCharsets.UTF_8));
             out.write('\n');
-        }
+        });
         // RESTEasy can end an asynchronous answer without its headers if nothing is written or flushed.
         out.flush();
     }

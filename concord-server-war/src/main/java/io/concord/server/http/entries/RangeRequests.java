@@ -77,7 +77,9 @@ final class RangeRequests {
         }
         range.selection().refuseForStream(NDJSON);
         query.refuse(QueryParameters.CURSOR, QueryParameters.LIMIT);
-        return streams.continued(requests.view(request, query, permission), view -> stream(view, range));
+        // The thread that writes the response must not get the view, see ViewStream.
+        return streams.continued(
+                requests.view(request, query, permission).thenApply(view -> stream(view, range)), response -> response);
     }
 
     /** Deletes a range or a tag in one commit. To delete all entries, the query must say {@code prefix=}. */
@@ -117,12 +119,14 @@ final class RangeRequests {
             return EntryResponses.namespaceMissing(view, range.namespace());
         }
         var json = json(range);
-        var entries = view.range(range.namespace(), range.keys());
+        var entries = store.stream(view, range.namespace(), range.keys());
         return Response.ok(new EntryStream(entries, range.keysOnly() ? json::withoutValue : json::whole))
                 .header(HttpHeaders.CONTENT_TYPE, NDJSON)
                 .header(HttpHeaders.CACHE_CONTROL, "no-store")
                 .header(Headers.REVISION, view.revision())
-                .header(Headers.COUNT, entries.count())
+                .header(
+                        Headers.COUNT,
+                        view.range(range.namespace(), range.keys()).count())
                 .build();
     }
 

@@ -7,10 +7,12 @@ import io.concord.core.state.Applied;
 import io.concord.core.state.Commit;
 import io.concord.core.state.Keyspace;
 import io.concord.core.state.KeyspaceView;
+import io.concord.core.state.RetainedMemory;
 import io.concord.raft.replica.TimedStateMachine;
 import io.concord.server.raft.requests.AppliedTime;
 import io.concord.server.raft.requests.Formats;
 import io.concord.server.raft.requests.Replies;
+import io.concord.server.service.OpenViews;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInput;
 import java.io.DataOutput;
@@ -18,6 +20,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.Arrays;
+import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
@@ -33,6 +36,7 @@ final class KeyspaceStateMachine implements TimedStateMachine {
     private final AppliedTime time;
     private final LongConsumer applyNanos;
     private final HeapGuard heap;
+    private final OpenViews views;
     private final Replies replies;
     private Consumer<Commit> committed = commit -> {};
     private BiConsumer<Command, Applied> decided = (command, applied) -> {};
@@ -40,13 +44,19 @@ final class KeyspaceStateMachine implements TimedStateMachine {
     private int formatLevel = FormatLevel.FIRST;
 
     KeyspaceStateMachine(
-            Keyspace keyspace, Formats formats, AppliedTime time, LongConsumer applyNanos, HeapGuard heap) {
+            Keyspace keyspace,
+            Formats formats,
+            AppliedTime time,
+            LongConsumer applyNanos,
+            HeapGuard heap,
+            OpenViews views) {
         this.keyspace = keyspace;
         this.formats = formats;
         this.replies = new Replies(formats.versions());
         this.time = time;
         this.applyNanos = applyNanos;
         this.heap = heap;
+        this.views = views;
     }
 
     @Override
@@ -64,6 +74,7 @@ final class KeyspaceStateMachine implements TimedStateMachine {
         var command = length == data.length ? data : Arrays.copyOfRange(data, offset, offset + length);
         var decoded = formats.decoder().apply(command);
         var applied = keyspace.apply(timeMillis, decoded);
+        views.update(keyspace.view());
         decided.accept(decoded, applied);
         applied.commits().forEach(committed);
         applyNanos.accept(System.nanoTime() - start);
@@ -92,8 +103,13 @@ final class KeyspaceStateMachine implements TimedStateMachine {
     }
 
     @Override
+    public boolean isPaused() {
+        return views.isFull();
+    }
+
+    @Override
     public Frozen freeze(int level) {
-        return new FrozenView(keyspace.view(), formats.versions().at(level, Format.SNAPSHOT));
+        return new FrozenView(keyspace.view().forSnapshot(), formats.versions().at(level, Format.SNAPSHOT));
     }
 
     @Override
@@ -113,19 +129,46 @@ final class KeyspaceStateMachine implements TimedStateMachine {
     public void readContentFrom(DataInput in) throws IOException {
         // The snapshot is verified and has replaced the old state on disk. A failure from here on stops the node.
         keyspace.unload();
+        views.clear();
         heap.during(() -> keyspace.restore(heap.counting((InputStream) in), formats.versions()));
         time.applied(keyspace.view().timeMillis());
     }
 
-    private record FrozenView(KeyspaceView view, int version) implements Frozen {
+    /** A view that counts as open until it has been read once. */
+    private final class FrozenView implements Frozen {
+        private final RetainedMemory retained;
+        private final int version;
+        private @Nullable KeyspaceView view;
+
+        FrozenView(KeyspaceView view, int version) {
+            this.view = view;
+            this.version = version;
+            this.retained = RetainedMemory.of(view);
+            views.openFrozen(retained);
+        }
+
         @Override
         public void writeTo(OutputStream out) throws IOException {
-            view.writeTo(out, version);
+            try {
+                Objects.requireNonNull(view).writeTo(out, version);
+            } finally {
+                discard();
+            }
         }
 
         @Override
         public byte[] digest() {
-            return view.digest(version);
+            try {
+                return Objects.requireNonNull(view).digest(version);
+            } finally {
+                discard();
+            }
+        }
+
+        @Override
+        public void discard() {
+            view = null;
+            views.close(retained);
         }
     }
 }

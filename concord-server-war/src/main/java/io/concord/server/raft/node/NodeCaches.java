@@ -15,6 +15,7 @@ import io.concord.server.service.cache.CacheUse;
 import io.concord.server.service.cache.ClaimTable;
 import io.concord.server.service.cache.Claims;
 import io.concord.server.service.cache.EvictionPolicy;
+import io.concord.server.service.cache.MemoryShares;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
@@ -69,7 +70,13 @@ final class NodeCaches implements AutoCloseable {
                         .map(ReplicaStatus::leader),
                 host.answers());
         var policy = new EvictionPolicy(use, new Random());
-        this.choice = () -> policy.choose(log.localView(), cluster.memoryBytesMax(), host.millis());
+        this.choice = () -> {
+            var view = log.localView();
+            var shares = MemoryShares.of(view, cluster.memoryBytesMax());
+            long bytesMax =
+                    member.peers().allCountOpenViews() ? shares.cachesMax() : shares.cachesMaxOfEarlierRelease();
+            return policy.choose(view, bytesMax, host.millis());
+        };
     }
 
     CacheUse use() {

@@ -33,6 +33,7 @@ import io.concord.server.service.ClusterControl;
 import io.concord.server.service.ClusterHealth;
 import io.concord.server.service.DiskUse;
 import io.concord.server.service.NoticeForwarder;
+import io.concord.server.service.OpenViews;
 import io.concord.server.service.PeerProbe;
 import io.concord.server.service.PeerReports;
 import io.concord.server.service.ReplicatedLog;
@@ -89,6 +90,7 @@ public final class RaftNode implements AutoCloseable {
     private final PauseWatch pauses = new PauseWatch(System::nanoTime);
     private final AppliedTime time;
     private final HeapGuard heap;
+    private final OpenViews openViews;
     private final Keyspace keyspace = new Keyspace();
 
     /**
@@ -151,7 +153,9 @@ public final class RaftNode implements AutoCloseable {
         this.events = new NodeEvents(config.nodeId());
         this.digests = new DigestWatch(config.nodeId(), this::majority, this::isVoter, this::report, this::exclude);
         this.heap = new HeapGuard(config, storage);
-        var store = new KeyspaceStateMachine(keyspace, formats, time, times.applyNanos(), heap);
+        this.openViews = OpenViews.inHeap(
+                Runtime.getRuntime().maxMemory(), config.limits().heapPercentMax());
+        var store = new KeyspaceStateMachine(keyspace, formats, time, times.applyNanos(), heap, openViews);
         var opened = open(store, formats, times);
         this.member = opened.member();
         this.cluster = cluster(version, formats.versions().newestLevel());
@@ -185,6 +189,10 @@ public final class RaftNode implements AutoCloseable {
 
     public ClusterControl control() {
         return control;
+    }
+
+    public OpenViews openViews() {
+        return openViews;
     }
 
     public CacheUse cacheUse() {

@@ -27,9 +27,13 @@ public record Dialect(FormatVersions versions, IntSupplier level) {
     /** The name of the level in an address. It is short because every message contains it. */
     private static final byte[] KEY = "format".getBytes(StandardCharsets.US_ASCII);
 
+    /** Follows the level in an address. Earlier releases neither send nor read it. */
+    private static final int COUNTS_OPEN_VIEWS = 1;
+
     /** Returns a new address that announces a format level. */
     public static ExtendedUUID address(int level) {
-        return ExtendedUUID.randomUUID().put(KEY, new ByteWriter().u16(level).toByteArray());
+        return ExtendedUUID.randomUUID()
+                .put(KEY, new ByteWriter().u16(level).u8(COUNTS_OPEN_VIEWS).toByteArray());
     }
 
     /** Returns the format level that an address announces; {@link FormatLevel#FIRST} if it announces none. */
@@ -43,6 +47,12 @@ public record Dialect(FormatVersions versions, IntSupplier level) {
         } catch (FormatException e) {
             return FormatLevel.FIRST;
         }
+    }
+
+    /** Returns whether a member limits the memory that its snapshots and backups retain, so that caches need no reserve. */
+    static boolean countsOpenViews(Address address) {
+        var bytes = address instanceof ExtendedUUID extended ? extended.get(KEY) : null;
+        return bytes != null && bytes.length > Short.BYTES;
     }
 
     /** Returns the format level for messages to one member. */

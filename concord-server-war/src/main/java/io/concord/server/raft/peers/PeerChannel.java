@@ -63,6 +63,12 @@ public final class PeerChannel implements PeerSender {
     }
 
     @Override
+    public boolean allCountOpenViews() {
+        var view = channel.getView();
+        return view == null || view.getMembers().stream().allMatch(Dialect::countsOpenViews);
+    }
+
+    @Override
     public boolean sendTo(String member, PeerMessage message) {
         var address = addresses.apply(member);
         return address != null && Dialect.announcedBy(address) >= message.level() && send(address, message);

@@ -71,16 +71,14 @@ public final class EvictionPolicy {
     /**
      * Returns a command for each cache that is too large. A large excess needs several calls.
      *
-     * @param limitBytes the memory limit of the store
+     * @param cachesBytesMax the memory that all caches may use, see {@link MemoryShares}
      * @param nowMillis since the epoch
      */
-    public List<Command.Evict> choose(KeyspaceView view, long limitBytes, long nowMillis) {
+    public List<Command.Evict> choose(KeyspaceView view, long cachesBytesMax, long nowMillis) {
         var caches = view.namespaces().stream()
                 .filter(space -> view.evictable(space.namespace()).count() > 0)
                 .toList();
-        long shareBytes = share(
-                caches.stream().map(cache -> view.evictable(cache.namespace())),
-                MemoryShares.of(view, limitBytes).cachesMax());
+        long shareBytes = share(caches.stream().map(cache -> view.evictable(cache.namespace())), cachesBytesMax);
         var commands = new ArrayList<Command.Evict>();
         var stillRecalled = new HashMap<Namespace, List<Key>>();
         for (var cache : caches) {

@@ -15,14 +15,14 @@ public record MemoryShares(long limit, long used, long caches, long history) {
     private static final double HISTORY_END = 0.95;
     private static final int HISTORY_PERCENT = 20;
 
-    /**
-     * Caches keep this part of the memory that other data leaves free below {@link #CACHES_END}. They must fit twice: a member that
-     * writes a snapshot holds two states, and busy caches have few entries in both.
-     */
-    private static final double CACHES_KEEP = 0.4;
+    /** Caches keep this part of the memory that other data leaves free below {@link #CACHES_END}. */
+    private static final double CACHES_KEEP = 0.88;
+
+    /** The part beside a member that does not count its open views. Its heap must hold busy caches twice during a snapshot. */
+    private static final double CACHES_KEEP_TWICE = 0.4;
 
     /** Above this part of that memory, writes to caches wait for the eviction. */
-    private static final double CACHES_WAIT = 0.5;
+    private static final double CACHES_WAIT = 0.98;
 
     public static MemoryShares of(KeyspaceView view, long limit) {
         return new MemoryShares(
@@ -40,6 +40,11 @@ public record MemoryShares(long limit, long used, long caches, long history) {
     /** Returns the size above which caches lose entries. */
     public long cachesMax() {
         return (long) (CACHES_KEEP * freeForCaches());
+    }
+
+    /** Like {@link #cachesMax}, while a member of an earlier release does not count its open views. */
+    public long cachesMaxOfEarlierRelease() {
+        return (long) (CACHES_KEEP_TWICE * freeForCaches());
     }
 
     /** Returns how much {@linkplain KeptCaches kept caches} may grow. At 0 or less, evictable caches have no share left. */

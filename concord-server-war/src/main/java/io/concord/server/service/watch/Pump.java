@@ -3,6 +3,7 @@ package io.concord.server.service.watch;
 import io.concord.core.model.ChangeEvent;
 import io.concord.core.model.KeyRange;
 import io.concord.core.state.KeyspaceView;
+import io.concord.core.state.RetainedCommits;
 import java.io.IOException;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
@@ -80,25 +81,29 @@ final class Pump {
         return result;
     }
 
-    /** One step, which reads from a single view. */
+    /** One step, which reads from a single view. It keeps only the commits, because a slow watcher can block it. */
     private final class Step {
-        private final KeyspaceView view;
+        private final RetainedCommits retained;
+        private final long newestRevision;
+        private final boolean isLoaded;
         private long bytes;
         private int commits;
         private boolean progressSent;
 
         Step(KeyspaceView view) {
-            this.view = view;
+            this.retained = view.retainedCommits();
+            this.newestRevision = view.revision();
+            this.isLoaded = view.isLoaded();
         }
 
         Result searchRecentCommits() throws IOException {
-            if (watcher.next() > view.revision()) {
+            if (watcher.next() > newestRevision) {
                 return Result.DONE;
             }
             if (isForgotten(watcher.next())) {
                 return cut();
             }
-            while (watcher.next() <= view.revision()) {
+            while (watcher.next() <= newestRevision) {
                 if (isEnough()) {
                     return Result.MORE;
                 }
@@ -139,8 +144,7 @@ final class Pump {
         }
 
         private boolean isForgotten(long revision) {
-            return revision
-                    < view.retainedCommits().oldestRevision(watcher.filter().namespace(), keys);
+            return revision < retained.oldestRevision(watcher.filter().namespace(), keys);
         }
 
         private boolean isEnough() {
@@ -148,7 +152,7 @@ final class Pump {
         }
 
         private void send(long revision) throws IOException {
-            var commit = view.retainedCommits().at(revision, watcher.filter().namespace(), keys);
+            var commit = retained.at(revision, watcher.filter().namespace(), keys);
             commits++;
             var events = new Matching(commit.iterator(), watcher.filter());
             if (events.hasNext()) {
@@ -158,7 +162,7 @@ final class Pump {
         }
 
         private Result cut() throws IOException {
-            if (view.isLoaded()) {
+            if (isLoaded) {
                 cuts.accept(CutReason.COMPACTED);
                 watcher.sink().cut(CutReason.COMPACTED, watcher.next());
             } else {

@@ -17,6 +17,7 @@ import io.concord.server.raft.member.RaftMember;
 import io.concord.server.raft.requests.AppliedTime;
 import io.concord.server.raft.requests.Formats;
 import io.concord.server.raft.requests.PauseWatch;
+import io.concord.server.service.OpenViews;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -73,7 +74,8 @@ class RaftControlTest {
                         Formats.CURRENT,
                         new AppliedTime(missed -> {}),
                         nanos -> {},
-                        new HeapGuard(config, storage)));
+                        new HeapGuard(config, storage),
+                        new OpenViews(Long.MAX_VALUE, 0)));
         member = opened.member();
         var cluster = new RaftCluster(
                 config,

@@ -15,6 +15,14 @@ class DialectTest {
     private final Dialect dialect = new Dialect(Releases.NEW.versions(), () -> level);
 
     @Test
+    void an_address_of_an_earlier_release_does_not_announce_counted_views() {
+        var earlier = ExtendedUUID.randomUUID().put("format".getBytes(StandardCharsets.US_ASCII), new byte[] {0, 8});
+
+        assertThat(Dialect.countsOpenViews(earlier)).isFalse();
+        assertThat(Dialect.countsOpenViews(Dialect.address(8))).isTrue();
+    }
+
+    @Test
     void a_newer_member_is_addressed_at_the_level_of_the_cluster() {
         assertThat(dialect.levelFor(Dialect.address(2))).isEqualTo(1);
 

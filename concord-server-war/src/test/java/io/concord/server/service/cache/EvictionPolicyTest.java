@@ -80,7 +80,7 @@ class EvictionPolicyTest {
 
         assertThat(summary(small).entries()).isEqualTo(20);
         assertThat(summary(Namespace.DEFAULT).entries()).isEqualTo(200);
-        assertThat(keyspace.view().memoryBytes()).isBetween(125_000L, 140_000L);
+        assertThat(keyspace.view().memoryBytes()).isBetween(165_000L, 175_000L);
     }
 
     @ParameterizedTest
@@ -142,7 +142,11 @@ class EvictionPolicyTest {
             write(new DataOperation.Put(
                     at, Value.of(new byte[100], "text/plain"), Precondition.none(), Expiry.never(), false, tags));
             use.written(at);
-            policy.choose(keyspace.view(), limitBytes, 0).forEach(evict -> keyspace.apply(time, evict));
+            policy.choose(
+                            keyspace.view(),
+                            MemoryShares.of(keyspace.view(), limitBytes).cachesMax(),
+                            0)
+                    .forEach(evict -> keyspace.apply(time, evict));
         }
     }
 

@@ -9,53 +9,97 @@ import io.concord.core.format.FormatLevel;
 import io.concord.core.model.EvictionSettings;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.ArrayDeque;
+import java.util.Iterator;
 import java.util.List;
+import java.util.NoSuchElementException;
+import java.util.Queue;
+import java.util.function.Function;
 
 /**
- * Writes a view as a backup: entries, namespaces, leases, revocations, access rules, history, and Concord's own tokens. A backup has
+ * The records of a backup of a view: entries, namespaces, leases, revocations, access rules, history, and Concord's own tokens. A backup has
  * no recent commits or remembered requests.
  */
-final class Backup {
-    private Backup() {}
+public final class Backup implements Iterator<BackupRecord> {
+    /** The data for {@link BackupWriter#begin}. It holds no entries. */
+    public record Head(BackupHeader header, int level, List<SavedTokens> tokens) {
+        public BackupWriter begin(OutputStream out) throws IOException {
+            return BackupWriter.begin(out, header, level, tokens);
+        }
+    }
 
-    static BackupTotals write(KeyspaceView view, History history, int levelMax, BackupHeader header, OutputStream out)
-            throws IOException {
+    private record Part<T>(Iterator<T> items, Function<T, BackupRecord> toRecord) {
+        BackupRecord next() {
+            return toRecord.apply(items.next());
+        }
+    }
+
+    private final Head head;
+    private final Queue<Part<?>> parts = new ArrayDeque<>();
+
+    /** @param levelMax the format level of the release that must be able to read the backup */
+    public Backup(KeyspaceView view, BackupHeader header, int levelMax) {
+        var history = view.state().history();
         int level = Math.min(levelMax, levelNeeded(view, history));
         var tokens = levelMax >= FormatLevel.SEVENTH
                 ? SavedTokens.partsOf(view.signingKeys(), view.tokens())
                 : List.<SavedTokens>of();
-        var backup = BackupWriter.begin(out, header, level, tokens);
-        for (var lease : view.state().leases()) {
-            backup.write(
-                    new BackupRecord.SavedLease(lease.id(), lease.ttlMillis(), lease.deadlineMillis(), lease.owner()));
-        }
-        for (var revocation : view.state().revocations()) {
-            backup.write(new BackupRecord.Revocation(revocation.tokens(), revocation.deadlineMillis()));
-        }
-        for (var stored : view.rules()) {
-            backup.write(new BackupRecord.Rule(stored.rule()));
-        }
+        head = new Head(header, level, tokens);
+        add(
+                view.leases(),
+                lease -> new BackupRecord.SavedLease(
+                        lease.id(), lease.ttlMillis(), lease.deadlineMillis(), lease.owner()));
+        add(
+                view.revocations(),
+                revocation -> new BackupRecord.Revocation(revocation.tokens(), revocation.deadlineMillis()));
+        add(view.rules(), stored -> new BackupRecord.Rule(stored.rule()));
         if (history.isStarted() && level >= FormatLevel.HISTORY) {
-            backup.write(new BackupRecord.Policies(history.policies().ascending())
-                    .upTo(level)
-                    .orElseThrow());
-            for (var change : history.changes()) {
-                backup.write(new BackupRecord.Kept(level >= FormatLevel.CACHES ? change : change.withoutAuthorName()));
-            }
+            add(new BackupRecord.Policies(history.policies().ascending()), level);
+            add(
+                    history.changes(),
+                    change -> new BackupRecord.Kept(level >= FormatLevel.CACHES ? change : change.withoutAuthorName()));
         }
-        for (var space : view.state().contents().spaces()) {
+        for (var named : view.state().contents().spaces()) {
+            var space = named.getValue();
+            add(new BackupRecord.Space(named.getKey(), space.settings(), space.eviction()), level);
+            add(new EntryRange(space.entries()), BackupRecord.Stored::new);
+        }
+    }
 
-            backup.write(new BackupRecord.Space(
-                            space.getKey(),
-                            space.getValue().settings(),
-                            space.getValue().eviction())
-                    .upTo(level)
-                    .orElseThrow());
-            for (var entry : space.getValue().entries()) {
-                backup.write(new BackupRecord.Stored(entry.getValue()));
-            }
+    public Head head() {
+        return head;
+    }
+
+    @Override
+    public boolean hasNext() {
+        while (!parts.isEmpty() && !parts.element().items().hasNext()) {
+            parts.remove();
         }
-        return backup.finish();
+        return !parts.isEmpty();
+    }
+
+    @Override
+    public BackupRecord next() {
+        if (!hasNext()) {
+            throw new NoSuchElementException();
+        }
+        return parts.element().next();
+    }
+
+    BackupTotals writeTo(OutputStream out) throws IOException {
+        var writer = head.begin(out);
+        while (hasNext()) {
+            writer.write(next());
+        }
+        return writer.finish();
+    }
+
+    private void add(BackupRecord record, int level) {
+        add(List.of(record), one -> one.upTo(level).orElseThrow());
+    }
+
+    private <T> void add(Iterable<T> items, Function<T, BackupRecord> toRecord) {
+        parts.add(new Part<>(items.iterator(), toRecord));
     }
 
     private static int levelNeeded(KeyspaceView view, History history) {

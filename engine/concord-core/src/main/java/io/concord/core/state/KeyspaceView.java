@@ -298,7 +298,12 @@ public final class KeyspaceView {
 
     /** Writes a backup without the additions of later format levels, so that a release of this level reads it. */
     public BackupTotals backUp(OutputStream out, BackupHeader header, int levelMax) throws IOException {
-        return Backup.write(this, state.history(), levelMax, header, out);
+        return new Backup(this, header, levelMax).writeTo(out);
+    }
+
+    /** Returns a view with the same snapshot and digest. It lacks the displaced commits, which can hold a cleared namespace. */
+    public KeyspaceView forSnapshot() {
+        return new KeyspaceView(state.withoutDisplacedCommits(), loaded);
     }
 
     /** Writes a snapshot, entry by entry, and flushes the stream, which stays open. */

@@ -252,6 +252,42 @@ final class PersistentMap<K extends Comparable<? super K>, V> implements Iterabl
         }
     }
 
+    /** Receives a value, and the value of its key in a later map; null if that map lacks the key. */
+    interface Change<K, V> {
+        void accept(K key, V before, @Nullable V after);
+    }
+
+    /** Passes the values that a later version of this map has replaced or removed. Skips the nodes that both share. */
+    // Justification: the question is which objects are shared.
+    @SuppressWarnings("ReferenceEquality")
+    void forEachChanged(PersistentMap<K, V> later, Change<K, V> action) {
+        if (this == later || isEmpty()) {
+            return;
+        }
+        var twin = later;
+        while (twin.height > height) {
+            twin = twin.child(twin.childOf(key(0)));
+        }
+        for (int at = 0; at < width(); at++) {
+            // The elements after an insertion or removal keep their distance from the end.
+            if (twin.has(at, keys[at], items[at]) || twin.has(at + twin.width() - width(), keys[at], items[at])) {
+                continue;
+            }
+            if (height > 0) {
+                child(at).forEachChanged(later, action);
+            } else {
+                var after = later.get(key(at));
+                if (after != items[at]) {
+                    action.accept(key(at), value(at), after);
+                }
+            }
+        }
+    }
+
+    private boolean has(int at, Object key, Object item) {
+        return at >= 0 && at < width() && items[at] == item && keys[at] == key;
+    }
+
     /** Returns the part before the first key that fails the test. All keys after it must fail, too. Takes logarithmic time. */
     PersistentMap<K, V> takeWhile(Predicate<K> test) {
         int end = countWhile(test);

@@ -62,6 +62,10 @@ record State(
                 loans);
     }
 
+    State withoutDisplacedCommits() {
+        return with(new RetainedCommits(recentCommits()), history, clockMillis, invalidations);
+    }
+
     RecentCommits recentCommits() {
         return commits.recent();
     }
@@ -72,7 +76,7 @@ record State(
 
     /** Returns the same state at a later wall-clock time. */
     State at(long laterClockMillis) {
-        return with(history, laterClockMillis, invalidations);
+        return with(commits, history, laterClockMillis, invalidations);
     }
 
     /** Returns the same state with the default policies, whose history begins now. */
@@ -80,12 +84,14 @@ record State(
         var now = revision == 0 ? Point.BEGINNING : new Point(revision, clockMillis);
         var started = history.isStarted() ? history : History.of(HistoryPolicy.DEFAULTS, now, history.bytesMax());
         return with(
+                commits,
                 started.at(level),
                 clockMillis,
                 level < FormatLevel.FIFTH || invalidations.modes().areOn() ? invalidations : invalidations.withModes());
     }
 
-    private State with(History otherHistory, long laterClockMillis, Invalidations others) {
+    private State with(
+            RetainedCommits otherCommits, History otherHistory, long laterClockMillis, Invalidations others) {
         return new State(
                 contents,
                 leases,
@@ -93,7 +99,7 @@ record State(
                 rules,
                 tokens,
                 requests,
-                commits,
+                otherCommits,
                 otherHistory,
                 revision,
                 laterClockMillis,
