@@ -13,6 +13,7 @@ import io.concord.server.service.UnavailableException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -24,6 +25,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.jgroups.raft.Options;
 import org.jgroups.raft.Settable;
@@ -124,7 +126,10 @@ public final class RaftLog implements ReplicatedLog, AutoCloseable {
 
     @Override
     public CompletionStage<KeyspaceView> linearizableView(Deadline deadline) {
-        return admitted(() -> read(deadline), RaftLog::stopping);
+        // A thread holds the future that it completes while it writes the answer, perhaps to a slow reader.
+        // So that future must give up the view, which would retain every entry that is overwritten meanwhile.
+        return admitted(() -> read(deadline).thenApply(AtomicReference::new), RaftLog::stopping)
+                .thenApply(view -> Objects.requireNonNull(view.getAndSet(null)));
     }
 
     @Override

@@ -60,17 +60,14 @@ final class Pump {
         // After the backlog was taken, because the view must contain everything that was dispatched. Its own rules
         // decide whether the
         // watcher may read it.
-        var view = newest.get();
-        if (watcher.ended().isEmpty() && !watcher.isAllowedBy(view)) {
-            watcher.end(EndReason.FORBIDDEN);
-        }
+        var step = begin(newest.get());
         var ended = watcher.ended();
         if (ended.isPresent()) {
             watcher.sink().end(ended.get(), watcher.next());
             watcher.sink().flush();
             return Result.OVER;
         }
-        var step = new Step(view);
+
         var result = taken.everything() ? step.searchRecentCommits() : step.sendListed();
         if (result == Result.DONE) {
             taken = Backlog.Taken.NOTHING;
@@ -79,6 +76,13 @@ final class Pump {
         }
         step.finish(nanoTime);
         return result;
+    }
+
+    private Step begin(KeyspaceView view) {
+        if (watcher.ended().isEmpty() && !watcher.isAllowedBy(view)) {
+            watcher.end(EndReason.FORBIDDEN);
+        }
+        return new Step(view);
     }
 
     /** One step, which reads from a single view. It keeps only the commits, because a slow watcher can block it. */

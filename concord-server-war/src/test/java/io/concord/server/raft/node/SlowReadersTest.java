@@ -11,6 +11,7 @@ import io.concord.core.operation.DataOutcome;
 import io.concord.core.operation.Reply;
 import io.concord.core.protocol.ErrorCode;
 import io.concord.core.state.Keyspace;
+import io.concord.core.state.KeyspaceView;
 import io.concord.server.raft.TestNodes;
 import io.concord.server.raft.requests.AppliedTime;
 import io.concord.server.raft.requests.Barrier;
@@ -21,6 +22,7 @@ import io.concord.server.raft.requests.RaftLog;
 import io.concord.server.raft.requests.Replies;
 import io.concord.server.service.Deadline;
 import io.concord.server.service.RequestFailure;
+import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Objects;
@@ -39,6 +41,7 @@ class SlowReadersTest {
 
     private final RaftThreads threads = new RaftThreads(REQUESTS_IN_FLIGHT_MAX);
     private final CompletableFuture<Long> leader = new CompletableFuture<>();
+    private final Keyspace keyspace = new Keyspace();
     private final CountDownLatch reading = new CountDownLatch(1);
 
     @AfterEach
@@ -65,6 +68,28 @@ class SlowReadersTest {
     }
 
     @Test
+    void an_unread_answer_does_not_retain_its_view() {
+        var view = new WeakReference<>(keyspace.view());
+        var isWriting = new CompletableFuture<Long>();
+        log(threads.completions(), threads.answers())
+                .linearizableView(Deadline.in(TIMEOUT))
+                .thenApply(KeyspaceView::revision)
+                .thenAccept(revision -> {
+                    isWriting.complete(revision);
+                    awaitReader();
+                });
+        leader.complete(0L);
+        assertThat(isWriting).succeedsWithin(TIMEOUT);
+
+        keyspace.unload();
+
+        await().until(() -> {
+            System.gc();
+            return view.refersTo(null);
+        });
+    }
+
+    @Test
     void requests_are_refused_while_too_many_answers_wait_for_a_thread() {
         var waiting = new ArrayList<Runnable>();
         var log = log(Runnable::run, waiting::add);
@@ -87,7 +112,7 @@ class SlowReadersTest {
     private RaftLog log(Executor completions, Executor answers) {
         var written = new Reply(new DataOutcome.Written(1, 1, 1, Optional.empty()), false);
         return new RaftLog(
-                new Keyspace(),
+                keyspace,
                 TestNodes.leader(command -> CompletableFuture.completedFuture(ReplyCodec.encode(written))),
                 new Replies(FormatVersions.CURRENT),
                 TestNodes.quorum(Optional::empty),
