@@ -99,18 +99,23 @@ telemetry:
   # Address of a collector that accepts OTLP over HTTP, for example http://collector.monitoring:4318.
   endpoint: ""
 
-# The heap is 60 % of the memory limit.
+# Expected size of all keys and values, for example 1500MB or 10GB. For values below 1 KB, add 400 bytes for each entry. It sets
+# the memory, storage.size and startupSeconds, unless you set them. See "Size" in docs/operations/kubernetes.md.
+dataSize: ""
+
+# The heap is 60 % of the memory limit. 'auto' gives a heap of 2.8 times dataSize, and is at least 1Gi.
 resources:
   requests:
     cpu: 500m
-    memory: 1Gi
+    memory: auto
   limits:
-    memory: 1Gi
+    memory: auto
 # Additional JVM options. For example "-Xmx2g" sets the heap and overrides its share of the memory.
 jvmArguments: ""
 
 storage:
-  size: 10Gi
+  # 'auto' is 4 times dataSize plus 1Gi, and at least 10Gi.
+  size: auto
   # Storage class of the volumes. Default: that of the Kubernetes cluster.
   className: ""
 
@@ -129,8 +134,8 @@ podSecurityContext:
 preStopSeconds: 5
 # Must cover preStopSeconds, 30 s for open requests, 4 s to hand over leadership, 10 s for the log, and a reserve.
 terminationGracePeriodSeconds: 90
-# Maximum seconds for the start of a node. Raise it if nodes have a large log or snapshot.
-startupSeconds: 300
+# Maximum seconds for the start of a node. 0 stands for 300, plus 60 for each GB of dataSize.
+startupSeconds: 0
 
 service:
   type: ClusterIP

@@ -1,4 +1,5 @@
 {{- if include "concord.enabled" . -}}
+{{- $sizes := include "concord.sizes" . | fromYaml -}}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -144,7 +145,7 @@ spec:
               scheme: HTTPS
             periodSeconds: 5
             timeoutSeconds: 5
-            failureThreshold: {{ max 1 (div .Values.startupSeconds 5) }}
+            failureThreshold: {{ max 1 (div $sizes.startupSeconds 5) }}
           # Fails only if the node has stopped itself, never because of a missing majority, which a restart cannot repair.
           livenessProbe:
             httpGet:
@@ -167,7 +168,7 @@ spec:
               exec:
                 command: ["sleep", "{{ .Values.preStopSeconds }}"]
           resources:
-            {{- toYaml .Values.resources | nindent 12 }}
+            {{- toYaml $sizes.resources | nindent 12 }}
           volumeMounts:
             - name: data
               mountPath: /concord/data
@@ -254,5 +255,5 @@ spec:
         {{- end }}
         resources:
           requests:
-            storage: {{ .Values.storage.size }}
+            storage: {{ $sizes.storage }}
 {{- end }}

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -49,6 +50,27 @@ class ChartPodsTest {
     }
 
     @Test
+    void the_size_of_the_data_sets_memory_disk_and_the_time_for_a_start() {
+        assertThat(sizes(Map.of("dataSize", "10GB"))).containsExactly("44Gi", "44Gi", "39Gi", "180");
+        assertThat(sizes(Map.of("dataSize", "10Gi"))).containsExactly("47Gi", "47Gi", "41Gi", "189");
+        assertThat(sizes(Map.of("dataSize", "1MB"))).containsExactly("1Gi", "1Gi", "10Gi", "60");
+        assertThatThrownBy(() -> set(Map.of("dataSize", "much"))).hasMessageContaining("dataSize");
+    }
+
+    @Test
+    void given_sizes_override_the_size_of_the_data() {
+        var given = Map.of(
+                "dataSize", "10GB", "resources.limits.memory", "32Gi", "storage.size", "10Gi", "startupSeconds", "300");
+
+        assertThat(sizes(given)).containsExactly("32Gi", "32Gi", "10Gi", "60");
+        assertThat(sizes(Map.of("resources.limits.memory", "4Gi"))).containsExactly("1Gi", "4Gi", "10Gi", "60");
+        assertThat(set(Map.of("resources", "null"))
+                        .get("spec/template/spec/containers/0/resources")
+                        .members())
+                .isEmpty();
+    }
+
+    @Test
     void an_image_can_be_given_by_its_digest() {
         var values = new HashMap<>(BackupJobTest.VALUES);
         values.put("image.digest", DIGEST);
@@ -60,6 +82,16 @@ class ChartPodsTest {
                         .text("spec/jobTemplate/spec/template/spec/containers/0/image"))
                 .endsWith("@" + DIGEST);
         assertThatThrownBy(() -> set(Map.of("image.digest", "latest"))).hasMessageContaining("digest");
+    }
+
+    private static List<String> sizes(Map<String, String> values) {
+        var set = set(values);
+        var container = set.get("spec/template/spec/containers/0");
+        return List.of(
+                container.text("resources/requests/memory"),
+                container.text("resources/limits/memory"),
+                set.text("spec/volumeClaimTemplates/0/spec/resources/requests/storage"),
+                container.text("startupProbe/failureThreshold"));
     }
 
     private static Tree set(Map<String, String> values) {

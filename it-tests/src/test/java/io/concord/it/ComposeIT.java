@@ -73,6 +73,19 @@ class ComposeIT {
         }
     }
 
+    @Test
+    void the_commands_that_init_prints_found_and_grow_a_cluster() throws IOException {
+        assertThat(followInit("--compose n1 --data-size 300MB")).contains("leader");
+        assertThat(followInit("--add n2")).contains("'n2' is a voter");
+    }
+
+    /** Runs {@code init} and then the commands that it prints, in a subshell because they change the directory. */
+    private String followInit(String arguments) throws IOException {
+        var init = operator.page.block("Install").get(0).replace("--compose n1 n2 n3", arguments);
+        var printed = String.join(" && ", InitIT.commands(shell.run(init)));
+        return shell.run("(" + printed.replace("docker compose", "podman compose") + ")");
+    }
+
     private void killLeader(ComposeShops shops) throws IOException {
         var killed = members.leaderAmong(IDS);
         var others = IDS.stream().filter(id -> !id.equals(killed)).toList();

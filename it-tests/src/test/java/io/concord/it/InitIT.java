@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -35,6 +36,12 @@ class InitIT {
 
     InitIT() throws IOException {}
 
+    @BeforeEach
+    void unpack() throws IOException {
+        shell.run("tar --strip-components=1 -xzf "
+                + ShellText.quote(Archive.file().toString()));
+    }
+
     @AfterEach
     void stop() {
         ServerProcess.close(servers);
@@ -43,8 +50,7 @@ class InitIT {
 
     @Test
     void the_folders_found_a_cluster_once_and_it_grows_with_renewed_certificates() throws Exception {
-        shell.run("tar --strip-components=1 -xzf "
-                + ShellText.quote(Archive.file().toString()));
+
         var members = founders.stream().map(InitIT::argument).collect(Collectors.joining(" "));
         var steps = commands(shell.run("bin/concord init " + members + DIR));
         var bootstrap = folder(nodes.get(0)).resolve("founding/bootstrap");
@@ -75,6 +81,17 @@ class InitIT {
                     .untilAsserted(() -> assertThat(console(node)).content().contains("as a learner"));
             assertThat(new HealthProbe().check(node).phase()).isNotEqualTo(NodeHealth.Phase.READY);
         }
+    }
+
+    @Test
+    void the_printed_commands_found_and_grow_a_cluster_with_multicast() throws IOException {
+        var steps = commands(shell.run("bin/concord init --multicast --data-size 1GB " + argument(nodes.get(0)) + DIR));
+
+        start(nodes.get(0), steps.get(0));
+        shell.run(steps.subList(1, steps.size()));
+        shell.run("bin/concord put greeting hello");
+
+        grow(nodes.get(3));
     }
 
     private void grow(NodeLayout node) throws IOException {

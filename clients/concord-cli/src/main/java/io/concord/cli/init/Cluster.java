@@ -18,15 +18,25 @@ import java.util.stream.Stream;
  * @param names further hosts in every certificate, such as a load balancer
  * @param multicastName the name by which the members find each other; empty if they list their addresses
  */
-record Cluster(List<Member> members, List<Host> names, Platform platform, Optional<String> multicastName) {
+record Cluster(
+        List<Member> members, List<Host> names, Platform platform, Optional<String> multicastName, DataSize dataSize) {
     private static final Pattern WORD = Pattern.compile("\\S+");
 
     static Cluster empty(Platform platform) {
-        return new Cluster(List.of(), List.of(), platform, Optional.empty());
+        return new Cluster(List.of(), List.of(), platform, Optional.empty(), DataSize.UNKNOWN);
     }
 
     Cluster withMulticastName(Optional<String> name) {
-        return new Cluster(members, names, platform, name);
+        return new Cluster(members, names, platform, name, dataSize);
+    }
+
+    Cluster withDataSize(Optional<String> text) {
+        return new Cluster(
+                members,
+                names,
+                platform,
+                multicastName,
+                text.map(DataSize::parse).orElse(DataSize.UNKNOWN));
     }
 
     boolean isCompose() {
@@ -47,6 +57,7 @@ record Cluster(List<Member> members, List<Host> names, Platform platform, Option
                             words(values, "containers").contains("true")))
                     .withMembers(words(values, "members"))
                     .withNames(words(values, "names"))
+                    .withDataSize(words(values, "data-size").stream().findFirst())
                     .withMulticastName(words(values, "multicast-name").stream().findFirst());
             if (cluster.members.isEmpty()) {
                 throw new IOException("the file lists no members");
@@ -79,12 +90,13 @@ record Cluster(List<Member> members, List<Host> names, Platform platform, Option
                                 names.stream().map(Host::name).collect(joining(" ")),
                                 isCompose(),
                                 isPublished())
-                + multicastName.map(name -> "multicast-name=" + name + "\n").orElse("");
+                + multicastName.map(name -> "multicast-name=" + name + "\n").orElse("")
+                + (dataSize.isKnown() ? "data-size=" + dataSize.text() + "\n" : "");
     }
 
     Cluster withNames(List<String> texts) {
         var all = Stream.concat(names.stream(), texts.stream().map(Host::parse));
-        return new Cluster(members, all.distinct().toList(), platform, multicastName);
+        return new Cluster(members, all.distinct().toList(), platform, multicastName, dataSize);
     }
 
     /** Returns the cluster with these members at the end of its list. */
@@ -119,7 +131,8 @@ record Cluster(List<Member> members, List<Host> names, Platform platform, Option
                         + " cannot reach each other. Use loopback for all members or for none");
             }
         }
-        return new Cluster(Stream.concat(members.stream(), Stream.of(added)).toList(), names, platform, multicastName);
+        return new Cluster(
+                Stream.concat(members.stream(), Stream.of(added)).toList(), names, platform, multicastName, dataSize);
     }
 
     private List<Integer> portsInUse(Host host) {

@@ -63,8 +63,8 @@ record ClusterFolders(Path directory, Clock clock) {
                 files.file(member.id() + "/founding/bootstrap", memberMode(cluster), bootstrap);
             }
             if (cluster.isCompose()) {
-                var empty =
-                        Templates.compose(String.valueOf(directory.toRealPath().getFileName()), image);
+                var empty = Templates.compose(
+                        String.valueOf(directory.toRealPath().getFileName()), image, cluster.dataSize());
                 files.file(COMPOSE, PUBLIC, Templates.withServices(empty, cluster.members()));
             }
             description(files, cluster);
@@ -98,7 +98,11 @@ record ClusterFolders(Path directory, Clock clock) {
             if (cluster.isCompose()) {
                 files.file(COMPOSE, PUBLIC, Templates.withServices(read("the compose file", COMPOSE), added));
             }
-            updateKept(files, before, new Cluster(added, cluster.names(), cluster.platform(), cluster.multicastName()));
+            updateKept(
+                    files,
+                    before,
+                    new Cluster(
+                            added, cluster.names(), cluster.platform(), cluster.multicastName(), cluster.dataSize()));
             description(files, cluster);
             files.commit();
             return cluster;

@@ -68,6 +68,13 @@ public final class InitCommand extends TerminalCommand {
     @Option(names = "--image", paramLabel = "IMAGE", description = "Image for --compose (default: concord:VERSION).")
     private @Nullable String image;
 
+    @Option(
+            names = "--data-size",
+            paramLabel = "SIZE",
+            description =
+                    "Expected size of all keys and values, such as 10GB. Sets the memory and the time for a start, and prints the size of the disk. For values below 1 KB, add 400 bytes for each entry.")
+    private @Nullable String dataSize;
+
     @Option(names = "--add", description = "Write folders for members that join the running cluster.")
     private boolean add;
 
@@ -104,6 +111,9 @@ public final class InitCommand extends TerminalCommand {
         refuseIf(
                 multicast && (compose || containers),
                 "--multicast is for machines on one network; leave it out with --compose and --containers");
+        refuseIf(
+                dataSize != null && (add || renew),
+                "leave out --data-size: --add and --renew find it in authority/cluster.properties");
         refuseIf(image != null && !compose, "--image needs --compose");
         refuseIf(
                 image != null && !image.matches("[A-Za-z0-9][A-Za-z0-9._:/@-]*"),
@@ -129,7 +139,8 @@ public final class InitCommand extends TerminalCommand {
         }
         var cluster = Cluster.empty(Platform.of(compose, containers))
                 .withMembers(members)
-                .withNames(names);
+                .withNames(names)
+                .withDataSize(Optional.ofNullable(dataSize));
         if (multicast) {
             // With a name of its own, a cluster never contacts another one on the same network.
             cluster = cluster.withMulticastName(

@@ -24,7 +24,19 @@ record NextSteps(Path directory, String concord) {
                   authority: the key that --add and --renew need; keep it private, and back it up
 
                 """.formatted(directory, ids(cluster.members(), ", "))
+                + needs(cluster)
                 + (cluster.isCompose() ? startContainers(cluster) : startMachines(cluster));
+    }
+
+    private static String needs(Cluster cluster) {
+        var size = cluster.dataSize();
+        var memory = cluster.platform() == Platform.MACHINES
+                ? "a heap of " + size.heapGib()
+                : "a container of " + size.containerGib();
+        return size.isKnown()
+                ? "For %s of data, each member gets %s GiB, and needs a disk of %s GiB. Allow %s seconds for a start.\n\n"
+                        .formatted(size.text(), memory, size.diskGib(), size.startSeconds())
+                : "";
     }
 
     private String startMachines(Cluster cluster) {
@@ -44,7 +56,10 @@ record NextSteps(Path directory, String concord) {
                         servers(cluster, cluster.members()),
                         exports(),
                         concord,
-                        FIRST_TOKEN,
+                        FIRST_TOKEN
+                                + cluster.multicastName()
+                                        .map(name -> " --cluster " + name)
+                                        .orElse(""),
                         path(ClusterFolders.SECRET),
                         path(ClusterFolders.TOKEN),
                         concord,
@@ -116,21 +131,28 @@ record NextSteps(Path directory, String concord) {
     private String servers(Cluster cluster, List<Member> members) {
         return cluster.isPublished()
                 ? "   Work as root. docs/operations/containers.md in the manual explains the commands.\n"
-                        + members.stream().map(this::container).collect(joining("\n"))
+                        + members.stream()
+                                .map(member -> container(member, cluster.dataSize()))
+                                .collect(joining("\n"))
                 : "   For systemd, run the archive's 'systemd/install FOLDER' instead: see docs/operations/single-server.md.\n"
                         + commands(members, id -> concord + " server " + path(id));
     }
 
-    private String container(Member member) {
+    private String container(Member member, DataSize size) {
         return ("    chown -R 1001 %2$s\n    podman run --detach --name concord-%1$s --restart always --stop-timeout 90"
-                        + " --memory 1g -p %3$s:%3$s -p %4$s:%4$s --env-file %2$s/concord.env -v %5$s:/etc/concord:Z"
+                        + " --memory %6$sg%7$s -p %3$s:%3$s -p %4$s:%4$s --env-file %2$s/concord.env -v %5$s:/etc/concord:Z"
                         + " -v concord-%1$s:/concord/data concord")
                 .formatted(
                         member.id(),
                         path(member.id()),
                         member.httpsPort(),
                         member.clusterPort(),
-                        absolute(member.id()));
+                        absolute(member.id()),
+                        size.containerGib(),
+                        size.isKnown()
+                                ? " --health-cmd /opt/concord/bin/healthcheck --health-start-period "
+                                        + size.startSeconds() + "s"
+                                : "");
     }
 
     /** Names the profile, so that it overrides variables for another cluster, such as those of {@code concord dev}. */

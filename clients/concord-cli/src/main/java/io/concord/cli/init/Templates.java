@@ -46,7 +46,8 @@ final class Templates {
                 + cluster.multicastName().map(name -> multicast(name, member)).orElse("")
                 + switch (cluster.platform()) {
                     case MACHINES ->
-                        "\n# Heap size. In a container, delete this setting: the heap then follows the limit of memory.\nJVM_ARGS=-Xmx1g\n";
+                        "\n# Heap size. In a container, delete this setting: the heap then follows the limit of memory.\nJVM_ARGS=-Xmx"
+                                + cluster.dataSize().heapGib() + "g\n";
                     case CONTAINERS ->
                         "\n# The published port to which the other members connect.\nCONCORD_CLUSTER_ADVERTISED_ADDRESS="
                                 + member.host().withPort(member.clusterPort()) + "\n";
@@ -104,11 +105,13 @@ final class Templates {
     }
 
     /** Returns a compose file without services. Its project has the name that compose would derive from the directory. */
-    static String compose(String directoryName, String image) throws IOException {
+    static String compose(String directoryName, String image, DataSize size) throws IOException {
         var project = directoryName.toLowerCase(Locale.ROOT).replaceAll("^[^a-z0-9]+|[^a-z0-9_-]", "");
         try (var in = Objects.requireNonNull(Templates.class.getResourceAsStream("compose.yaml"))) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8)
                     .replace("@PROJECT@", project.isEmpty() ? "concord-cluster" : project)
+                    .replace("@MEMORY@", size.containerGib() + "g")
+                    .replace("@START@", size.startSeconds() + "s")
                     .replace("@IMAGE@", image);
         }
     }

@@ -12,7 +12,7 @@ x-member: &member
   # label=disable: otherwise SELinux does not let the containers read their folders.
   security_opt: ["no-new-privileges:true", "label=disable"]
   tmpfs: ["/tmp:mode=1777"]
-  mem_limit: ${CONCORD_MEMORY:-1g}
+  mem_limit: ${CONCORD_MEMORY:-@MEMORY@}
   restart: unless-stopped
   # `up --wait` waits until this check succeeds. A failed check restarts nothing.
   healthcheck:
@@ -20,7 +20,7 @@ x-member: &member
     interval: 5s
     timeout: 5s
     retries: 3
-    start_period: 120s
+    start_period: @START@
   # A node finishes open requests for up to 30 s, hands over leadership, and closes its log.
   stop_grace_period: 90s
 

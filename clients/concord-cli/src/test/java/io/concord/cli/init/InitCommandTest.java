@@ -105,6 +105,9 @@ class InitCommandTest {
             --multicast --compose n1    | machines on one network
             --multicast --containers n1 | machines on one network
             --renew n1                  | renews all members
+            n1 --data-size 10           | such as 1500MB or 10GB
+            n1 --data-size 0GB          | is not a size
+            --add n2 --data-size 1GB    | leave out --data-size
             """)
     void bad_input_is_explained_and_writes_nothing(String arguments, String message) {
         assertThat(init(2, arguments)).contains(message);
@@ -260,7 +263,7 @@ class InitCommandTest {
 
     @Test
     void members_with_multicast_list_only_ids_and_share_a_name_of_their_own() throws IOException {
-        init(0, "--multicast n1");
+        var printed = init(0, "--multicast n1");
         init(0, "--renew");
         init(0, "--add n2=10.0.0.2:7900");
 
@@ -268,12 +271,37 @@ class InitCommandTest {
                 .multicastName()
                 .orElseThrow();
         var shared = List.of("MEMBERS=n1,n2\n", "DISCOVERY=multicast\n", "CLUSTER_NAME=" + name + "\n");
+        assertThat(printed).containsPattern("token create root .*--cluster " + name);
         assertThat(name).matches("concord-\\w{8}");
         assertThat(file("n1/concord.env")).content().contains(shared).doesNotContain("CLUSTER_HOST=");
         assertThat(file("n2/concord.env"))
                 .content()
                 .contains(shared)
                 .contains("CLUSTER_HOST=10.0.0.2\n", "CLUSTER_PORT=7900\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1MB, 1, 10", "1500MB, 4, 10", "10GB, 27, 39", "10Gi, 28, 41"})
+    void the_size_of_the_data_sets_the_heap_also_of_added_members(String size, int heapGib, int diskGib) {
+        assertThat(init(0, "n1 --data-size " + size)).contains("a disk of " + diskGib + " GiB");
+        init(0, "--renew");
+        init(0, "--add n2");
+
+        assertThat(file("n1/concord.env")).content().contains("JVM_ARGS=-Xmx" + heapGib + "g\n");
+        assertThat(file("n2/concord.env")).content().contains("JVM_ARGS=-Xmx" + heapGib + "g\n");
+    }
+
+    @Test
+    void the_size_of_the_data_sets_memory_and_start_of_compose() {
+        init(0, "--compose n1 --data-size 10GB");
+
+        assertThat(file("compose.yaml")).content().contains("${CONCORD_MEMORY:-44g}", "start_period: 720s");
+    }
+
+    @Test
+    void the_size_of_the_data_sets_memory_and_start_of_containers() {
+        assertThat(init(0, "--containers n1 --data-size 10GB"))
+                .contains("--memory 44g ", "--health-start-period 720s ");
     }
 
     private void createAt(Instant time) throws IOException {
