@@ -60,6 +60,11 @@ public abstract class TerminalCommand implements Callable<Integer> {
         return spec.root().commandLine().getParseResult().originalArgs();
     }
 
+    /** Returns whether the user has given this option, even with its default value. */
+    protected boolean isGiven(String option) {
+        return spec.commandLine().getParseResult().hasMatchedOption(option);
+    }
+
     /** Prints a line of the result, or all lines of a {@link Table}. */
     protected void print(Object line) {
         terminal().print(line);

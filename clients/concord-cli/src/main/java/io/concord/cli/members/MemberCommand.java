@@ -43,8 +43,8 @@ public final class MemberCommand extends CommandGroup {
         }
 
         /** Returns the member as in the cluster status; empty if the cluster does not list it. */
-        Optional<Member> find(RemoteCluster cluster) {
-            return StatusView.any(cluster).members().stream()
+        Optional<Member> find(StatusView status) {
+            return status.members().stream()
                     .filter(member -> member.id().equals(id))
                     .findFirst();
         }
@@ -66,39 +66,56 @@ public final class MemberCommand extends CommandGroup {
     /** Waits until a member is up to date, and gives it its vote. */
     @Command(exitCodeList = ExitCodes.UNAVAILABLE_TEXT + ", or it has not joined in time")
     private abstract static class Joining extends OfMember {
+        private static final long GB = 1_000_000_000;
+        private static final Duration WAIT_PER_GB = Duration.ofMinutes(2);
+        private static final Duration REPORT_INTERVAL = Duration.ofSeconds(10);
+
         @Option(
                 names = "--wait",
                 defaultValue = "10m",
                 converter = DurationText.class,
                 paramLabel = "TIME",
-                description = "Maximum time until the member is up to date (default: ${DEFAULT-VALUE}).")
+                description =
+                        "Maximum time until the member is up to date (default: ${DEFAULT-VALUE}, and 2m more for each GB of memory that the store uses).")
         private Duration maxWait = Duration.ofMinutes(10);
 
         @Override
         public Integer call() {
             var cluster = access().cluster();
-            var end = Instant.now().plus(maxWait);
+            var begin = Instant.now();
+            var nextReport = begin;
+            long storeBytes = 0;
             String before = "";
             while (true) {
-                var state = missing(cluster);
+                var status = StatusView.any(cluster);
+                var state = missing(cluster, find(status));
                 if (state.isEmpty()) {
                     return ExitCodes.OK;
                 }
-                if (Instant.now().isAfter(end)) {
+                storeBytes = Math.max(storeBytes, status.number("memoryBytes"));
+                var limit = isGiven("--wait") ? maxWait : maxWait.plus(WAIT_PER_GB.multipliedBy(storeBytes / GB));
+                var now = Instant.now();
+                if (now.isAfter(begin.plus(limit))) {
                     throw CommandFailure.unavailable(
-                            member() + " " + state + " (waited " + Durations.text(maxWait) + "); nothing was changed");
+                            member() + " " + state + " (waited " + Durations.text(limit) + "); nothing was changed");
                 }
-                if (!state.equals(before)) {
-                    terminal().err().println(member() + " " + state);
+                // Under load, the numbers differ at each check.
+                var kind = state.replaceAll("\\d", "");
+                if (!kind.equals(before) || now.isAfter(nextReport)) {
+                    terminal()
+                            .err()
+                            .println(member() + " " + state + " (waited "
+                                    + Duration.between(begin, now).toSeconds() + " s of " + Durations.text(limit)
+                                    + ")");
+                    nextReport = now.plus(REPORT_INTERVAL);
                 }
-                before = state;
+                before = kind;
                 Pause.untilNextCheck();
             }
         }
 
         /** Gives the member its vote if it is up to date. Returns what is missing; empty if the member has its vote. */
-        private String missing(RemoteCluster cluster) {
-            var member = find(cluster);
+        private String missing(RemoteCluster cluster, Optional<Member> member) {
             var state = state(member);
             if (!state.isEmpty()) {
                 return state;

@@ -3,19 +3,21 @@ package io.concord.cli.members;
 import io.concord.cli.console.CommandFailure;
 import io.concord.cli.console.ExitCodes;
 import io.concord.cli.console.JsonValues;
-import io.concord.cli.remote.RemoteCluster;
 import io.concord.cli.remote.RemoteCommand;
-import io.concord.core.protocol.Routes;
-import io.concord.transport.Request;
 import jakarta.json.Json;
 import java.net.URI;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 
 /** {@code concord snapshot}: asks every endpoint for a snapshot, even if one of them fails. */
 @Command(
         name = "snapshot",
-        description = "Makes every node of --endpoint write a snapshot and delete the log before it.",
+        description = {
+            "Makes every node of --endpoint write a snapshot and delete the log before it.",
+            "Without --timeout, it waits as long as a node writes."
+        },
         exitCodeList = {
             "0:every node wrote a snapshot",
             "3:at least one node did not write a snapshot",
@@ -25,15 +27,19 @@ import picocli.CommandLine.Command;
 public final class SnapshotCommand extends RemoteCommand {
     @Override
     public Integer call() {
-        var cluster = access().cluster();
-        var endpoints = cluster.access().endpoints();
+        var endpoints = access().cluster().access().endpoints();
         var failures = new ArrayList<CommandFailure>();
         for (var endpoint : endpoints) {
             try {
-                write(cluster, endpoint);
+                write(endpoint);
             } catch (CommandFailure e) {
                 failures.add(e);
-                terminal().warn(endpoint + " did not write a snapshot: " + e.getMessage());
+                terminal()
+                        .warn(endpoint
+                                + (e.exitCode() == ExitCodes.INDETERMINATE
+                                        ? " may still be writing its snapshot: "
+                                        : " did not write a snapshot: ")
+                                + e.getMessage());
             }
         }
         if (failures.isEmpty()) {
@@ -44,9 +50,10 @@ public final class SnapshotCommand extends RemoteCommand {
         return isOneForAll ? codes.get(0) : ExitCodes.CHECK_FAILED;
     }
 
-    private void write(RemoteCluster cluster, URI endpoint) {
-        var snapshot =
-                cluster.sendTo(endpoint, Request.post(Routes.CLUSTER_SNAPSHOT)).json();
+    private void write(URI endpoint) {
+        Consumer<Duration> progress = waited ->
+                terminal().err().println(endpoint + ": waiting for the snapshot (" + waited.toSeconds() + " s so far)");
+        var snapshot = new SnapshotWait(access(), endpoint, isGiven("--timeout"), progress).await();
         show(
                 Json.createObjectBuilder(snapshot).add("endpoint", endpoint.toString()),
                 () -> endpoint + ": snapshot up to index " + JsonValues.text(snapshot.get("index")) + " of the log");

@@ -184,7 +184,7 @@ public record StatusView(URI endpoint, JsonObject body) {
         return new Health(views.stream().map(StatusView::forChecks).toList());
     }
 
-    private long number(String name) {
+    long number(String name) {
         return body.get(name) instanceof JsonNumber number ? number.longValue() : 0;
     }
 

@@ -9,6 +9,7 @@ import static io.concord.cli.members.ScriptedNodes.NO_VOTER;
 import static io.concord.cli.members.ScriptedNodes.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.concord.cli.members.ScriptedNodes.Answer;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -113,7 +114,7 @@ class MemberCommandTest {
                 .as(nodes.err.toString())
                 .isZero();
 
-        assertThat(nodes.err.toString().lines())
+        assertThat(nodes.err.toString().lines().map(line -> line.replaceFirst(" \\(waited \\d+ s of 600 s\\)$", "")))
                 .containsExactly(
                         "member 'n4' has not joined: start it with the cluster's settings and certificates, and an empty"
                                 + " data directory",
@@ -151,6 +152,20 @@ class MemberCommandTest {
                         "{\"id\":\"n4\",\"voter\":true}",
                         "{\"id\":\"n4\",\"voter\":true}",
                         "{\"id\":\"n4\",\"voter\":false}");
+    }
+
+    @Test
+    void the_wait_grows_with_the_store_unless_it_is_given() {
+        var large = new Answer(
+                200, status("n1", "n1", BEHIND).body().replace("\"term\"", "\"memoryBytes\":14000000000,\"term\""));
+        var statuses = List.of(large, status("n1", "n1", CAUGHT_UP));
+
+        assertThat(nodes.concord("member add n4", nodes.node("n1", statuses, List.of(DONE))))
+                .isZero();
+        assertThat(nodes.concord("member add n4 --wait 10m", nodes.node("n1", statuses, List.of(DONE))))
+                .isZero();
+
+        assertThat(nodes.err.toString()).containsSubsequence("of 2280 s)", "of 600 s)");
     }
 
     @Test

@@ -14,6 +14,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 class SnapshotCommandTest {
+    private static final Answer WRITING = new Answer(
+            504,
+            TIMEOUT.body().replace("not agreed yet", "the snapshot is not on disk yet; it is still being written"));
+
     private final ScriptedNodes nodes = new ScriptedNodes();
     private final String closed = FakeEndpoints.closedPort().toString();
     private final String good = node(new Answer(200, "{\"index\":12}"));
@@ -21,8 +25,8 @@ class SnapshotCommandTest {
     @RegisterExtension
     final Shell shell = new Shell();
 
-    private String node(Answer answer) {
-        return nodes.node("n1", List.of(status("n1", "n1")), List.of(answer));
+    private String node(Answer... answers) {
+        return nodes.node("n1", List.of(status("n1", "n1")), List.of(answers));
     }
 
     @AfterEach
@@ -54,6 +58,32 @@ class SnapshotCommandTest {
     void the_exit_code_is_that_of_all_nodes_if_they_fail_alike() {
         assertThat(nodes.concord("snapshot --timeout 1s", closed)).isEqualTo(5);
         assertThat(nodes.concord("snapshot", node(FORBIDDEN), node(FORBIDDEN))).isEqualTo(4);
+    }
+
+    @Test
+    void the_command_waits_while_the_node_writes() {
+        var slow = node(WRITING, WRITING, new Answer(200, "{\"index\":7}"));
+
+        assertThat(nodes.concord("snapshot", slow)).isZero();
+
+        assertThat(nodes.out).hasToString(slow + ": snapshot up to index 7 of the log" + System.lineSeparator());
+        assertThat(nodes.err.toString().lines()).hasSize(2).allMatch(line -> line.contains("waiting for the snapshot"));
+    }
+
+    @Test
+    void a_given_timeout_ends_the_wait_without_denying_the_snapshot() {
+        assertThat(nodes.concord("snapshot --timeout 2s", node(WRITING))).isEqualTo(6);
+
+        assertThat(nodes.err.toString()).contains("may still be writing").doesNotContain("did not write");
+    }
+
+    @Test
+    void a_snapshot_that_fails_late_is_not_begun_again() {
+        var full = new Answer(503, "{\"code\":\"unavailable\",\"effect\":\"unavailable\",\"detail\":\"disk full\"}");
+
+        assertThat(nodes.concord("snapshot", node(WRITING, full, FORBIDDEN))).isEqualTo(5);
+
+        assertThat(nodes.err.toString()).contains("did not write a snapshot: disk full");
     }
 
     @Test

@@ -64,6 +64,7 @@ final class RaftControl implements ClusterControl {
     @Override
     public CompletionStage<Long> snapshot(Deadline deadline) {
         var done = member.snapshot();
+        // 'concord snapshot' recognizes the last words, and asks again.
         expire(done, deadline, "the snapshot is not on disk yet; it is still being written");
         return answered(done.exceptionallyCompose(failure -> CompletableFuture.failedFuture(
                 failure instanceof IOException disk
