@@ -371,6 +371,15 @@ class LauncherTest {
     }
 
     @Test
+    void only_commands_that_stream_a_store_get_the_optimizing_compiler() throws Exception {
+        fakeJava("21");
+        Files.createFile(launcher().resolveSibling("concord.jar"));
+
+        assertThat(run(Map.of(), launcher(), "backup create").text()).contains("-XX:TieredStopAtLevel=4");
+        assertThat(run(Map.of(), launcher(), "get backup").text()).contains("-XX:TieredStopAtLevel=1");
+    }
+
+    @Test
     void a_copy_without_the_supervisor_warns_and_lets_java_run_the_command() throws Exception {
         fakeJava("17.0.15");
         Files.createFile(launcher().resolveSibling("concord.jar"));

@@ -54,7 +54,7 @@ final class BackupCreateCommand extends RemoteCommand {
         requireSense();
         NewBackup.Done made;
         try (var progress = new Progress(terminal(), "backup", 0)) {
-            made = place().write(new BackupDownload(access().cluster(), progress));
+            made = place().write(new BackupDownload(access().cluster(), progress), terminal());
         }
         var removed = Json.createArrayBuilder();
         if (target.directory != null) {

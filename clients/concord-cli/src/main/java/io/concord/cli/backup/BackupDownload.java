@@ -21,6 +21,9 @@ import java.util.function.LongConsumer;
 record BackupDownload(RemoteCluster cluster, LongConsumer progress) implements NewBackup.Content {
     private static final int BUFFER_BYTES = 256 * 1024;
 
+    /** One sync of gigabytes would delay the syncs of a node on the same disk. */
+    private static final long SYNC_BYTES = 32L << 20;
+
     @Override
     public void writeTo(FileChannel file) throws IOException {
         var request = Request.get(Routes.CLUSTER_BACKUP);
@@ -74,6 +77,9 @@ record BackupDownload(RemoteCluster cluster, LongConsumer progress) implements N
                     file.write(bytes);
                 }
                 count += read;
+                if (count % SYNC_BYTES < read) {
+                    file.force(false);
+                }
                 progress.accept(count);
             }
         }

@@ -4,6 +4,7 @@ import io.concord.cli.console.CommandFailure;
 import io.concord.cli.console.ExitCodes;
 import io.concord.cli.console.InputFile;
 import io.concord.cli.console.Progress;
+import io.concord.cli.console.Terminal;
 import io.concord.core.backup.BackupHeader;
 import io.concord.core.backup.BackupReader;
 import io.concord.core.backup.BackupTotals;
@@ -62,7 +63,13 @@ record BackupFile(InputFile input) {
         return verify(progress, record -> {});
     }
 
-    /** Like {@link #verify(LongConsumer)}, and passes on the bytes of each record. */
+    /** Like {@link #verify(LongConsumer)} as a step of another command. Passes on the bytes of each record. */
+    Contents verifyAsStep(Terminal terminal, Consumer<byte[]> records) {
+        try (var progress = Progress.ofStep(terminal, "verify", input.size())) {
+            return verify(progress, records);
+        }
+    }
+
     Contents verify(LongConsumer progress, Consumer<byte[]> records) {
         var bytes = new AtomicLong();
         try (var in = open(progress.andThen(bytes::set))) {

@@ -2,7 +2,6 @@ package io.concord.cli.backup;
 
 import io.concord.cli.console.ExitCodes;
 import io.concord.cli.console.Progress;
-import io.concord.cli.remote.Access;
 import io.concord.cli.remote.ChangeCommand;
 import io.concord.cli.remote.RemoteCluster;
 import io.concord.cli.store.NamespaceOption;
@@ -42,6 +41,7 @@ import picocli.CommandLine.Spec;
             ExitCodes.NOT_FOUND_TEXT
         })
 final class BackupRestoreCommand extends ChangeCommand {
+    /** The shortest timeout of a request, so that a change of leader does not end the restore. */
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @ArgGroup(multiplicity = "1")
@@ -122,7 +122,7 @@ final class BackupRestoreCommand extends ChangeCommand {
             var entries = new BackupEntries(new BackupFile(input), namespace.name(), start);
             part.run(
                     new ImportOptions.Subject(entries, namespace.name(), start),
-                    withLongTimeout(access().access()),
+                    access().cluster(TIMEOUT),
                     terminal(),
                     isJson());
         }
@@ -149,12 +149,13 @@ final class BackupRestoreCommand extends ChangeCommand {
     }
 
     private int restore(Path file) {
+        // Reports wrong options before the long check of the file.
+        access().access();
         JsonObject restored;
         try (var input = input(file).repeatable();
                 var progress = new Progress(terminal(), "restore", input.size())) {
-            restored = new RestoreUpload(
-                            withLongTimeout(access().access()), new BackupFile(input), withCaches, withTokens)
-                    .run(force, progress);
+            restored = new RestoreUpload(() -> access().cluster(TIMEOUT), new BackupFile(input), withCaches, withTokens)
+                    .run(force, terminal(), progress);
         }
         if (restored.getBoolean("historyLeftOut")) {
             terminal()
@@ -215,11 +216,5 @@ final class BackupRestoreCommand extends ChangeCommand {
                 ? "The cluster had no access rules; those of the backup are now in force."
                 : "The backup has no access rules; the cluster keeps its own. If it has none either, roles decide:"
                         + " see 'concord rules list'.";
-    }
-
-    /** Extends the timeout to at least 60 seconds, so that a change of leader does not end the restore. */
-    private static RemoteCluster withLongTimeout(Access access) {
-        var timeout = access.timeout().compareTo(TIMEOUT) < 0 ? TIMEOUT : access.timeout();
-        return new RemoteCluster(access.within(timeout));
     }
 }

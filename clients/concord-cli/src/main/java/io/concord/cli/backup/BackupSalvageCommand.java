@@ -43,7 +43,8 @@ final class BackupSalvageCommand extends ResultCommand {
         var stored = read();
         var state = decidedOnly ? stored.decided() : stored.all();
         var header = stored.header(state, version(), System.currentTimeMillis());
-        var made = new NewBackup(directory, null).write(file -> state.backUp(Channels.newOutputStream(file), header));
+        var made = new NewBackup(directory, null)
+                .write(file -> state.backUp(Channels.newOutputStream(file), header), terminal());
         print(made, decidedOnly ? List.of() : stored.undecided());
         if (decidedOnly) {
             warnOfLeftOut(stored.undecided().size());
@@ -63,7 +64,7 @@ final class BackupSalvageCommand extends ResultCommand {
 
     private StoredState read() {
         try {
-            return StoredState.read(data);
+            return StoredState.read(data, terminal());
         } catch (StorageDamagedException | FormatException e) {
             throw new CommandFailure(ExitCodes.CHECK_FAILED, String.valueOf(e.getMessage()));
         } catch (IOException e) {

@@ -1,6 +1,7 @@
 package io.concord.cli.backup;
 
 import io.concord.cli.console.CommandFailure;
+import io.concord.cli.console.Terminal;
 import io.concord.core.format.LocalFiles;
 import java.io.File;
 import java.io.IOException;
@@ -37,7 +38,7 @@ record NewBackup(Path directory, @Nullable Path target) {
     record Done(BackupFile file, BackupFile.Contents contents) {}
 
     /** Writes and verifies the backup. */
-    Done write(Content content) {
+    Done write(Content content, Terminal terminal) {
         Path temporary = null;
         try {
             // Before JDK 17.0.14, createDirectories refuses a symbolic link to a directory.
@@ -51,7 +52,7 @@ record NewBackup(Path directory, @Nullable Path target) {
                 content.writeTo(file);
                 file.force(true);
             }
-            var contents = new BackupFile(temporary).verify(bytes -> {});
+            var contents = new BackupFile(temporary).verifyAsStep(terminal, record -> {});
             var file = target == null ? directory.resolve(BackupDirectory.name(contents.header())) : target;
             Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
             LocalFiles.syncDirectory(directory);

@@ -1,6 +1,7 @@
 package io.concord.cli.backup;
 
 import io.concord.cli.console.CommandFailure;
+import io.concord.cli.console.Terminal;
 import io.concord.cli.remote.RemoteCluster;
 import io.concord.core.backup.BackupReader;
 import io.concord.core.backup.BackupRecord;
@@ -20,14 +21,16 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 
 /**
  * Uploads a backup to a cluster in parts, and retries each part if necessary. All entries appear in one step at the end, or none.
  *
+ * @param cluster returns a client with the current token, because a large restore outlasts a token of an identity provider
  * @param withCaches whether evictable caches get their entries, too
  * @param withTokens whether Concord's own tokens become valid again, after the entries
  */
-record RestoreUpload(RemoteCluster cluster, BackupFile file, boolean withCaches, boolean withTokens) {
+record RestoreUpload(Supplier<RemoteCluster> cluster, BackupFile file, boolean withCaches, boolean withTokens) {
     private static final String RECORDS = "application/octet-stream";
 
     /**
@@ -36,14 +39,13 @@ record RestoreUpload(RemoteCluster cluster, BackupFile file, boolean withCaches,
      *
      * @param force whether to replace the entries of a cluster that is not empty
      */
-    JsonObject run(boolean force, LongConsumer progress) {
+    JsonObject run(boolean force, Terminal terminal, LongConsumer progress) {
         var caches = new CacheFilter(withCaches);
-        var verified = file.verify(bytes -> {}, record -> caches.learn(RecordFormat.decode(record)));
-        var tokens = new TokenUpload(cluster, verified);
+        var verified = file.verifyAsStep(terminal, record -> caches.learn(RecordFormat.decode(record)));
         if (withTokens) {
-            tokens.check();
+            new TokenUpload(cluster.get(), verified).check();
         }
-        caches.completeFrom(cluster);
+        caches.completeFrom(cluster.get());
         int level = levelFor(verified);
         boolean withHistory = level >= FormatLevel.HISTORY;
         long id = begin(verified, force);
@@ -68,7 +70,7 @@ record RestoreUpload(RemoteCluster cluster, BackupFile file, boolean withCaches,
                     .add("digest", verified.totals().digest().toString());
             done = true;
             if (withTokens) {
-                restored.addAll(tokens.run());
+                restored.addAll(new TokenUpload(cluster.get(), verified).run());
             }
             return restored.build();
         } catch (IOException e) {
@@ -89,7 +91,8 @@ record RestoreUpload(RemoteCluster cluster, BackupFile file, boolean withCaches,
         return verified.hasEviction()
                 ? Math.min(
                         verified.level(),
-                        cluster.send(Request.get(Routes.CLUSTER_STATUS))
+                        cluster.get()
+                                .send(Request.get(Routes.CLUSTER_STATUS))
                                 .json()
                                 .getInt("formatLevel", FormatLevel.HISTORY))
                 : FormatLevel.HISTORY;
@@ -98,7 +101,7 @@ record RestoreUpload(RemoteCluster cluster, BackupFile file, boolean withCaches,
     /** Returns false for a cluster whose upgrade is not finished, and for a release without history. */
     private boolean keepsHistory() {
         try {
-            cluster.send(Request.get(Routes.HISTORY_POLICIES));
+            cluster.get().send(Request.get(Routes.HISTORY_POLICIES));
             return true;
         } catch (CommandFailure e) {
             if (e.is(ErrorCode.UPGRADE_UNFINISHED) || e.is(ErrorCode.NOT_FOUND)) {
@@ -152,8 +155,9 @@ record RestoreUpload(RemoteCluster cluster, BackupFile file, boolean withCaches,
     }
 
     private void send(long id, long sequence, ByteWriter part) {
-        cluster.send(
-                Request.put(Routes.CLUSTER_RESTORE + "/" + id + "/" + sequence).withBody(RECORDS, part.toByteArray()));
+        cluster.get()
+                .send(Request.put(Routes.CLUSTER_RESTORE + "/" + id + "/" + sequence)
+                        .withBody(RECORDS, part.toByteArray()));
     }
 
     private JsonObject finish(long id, BackupTotals totals) {
@@ -182,14 +186,14 @@ record RestoreUpload(RemoteCluster cluster, BackupFile file, boolean withCaches,
     /** Tries to cancel the restore. If that fails, the cluster cancels it later by itself. */
     private void abort(long id) {
         try {
-            cluster.send(Request.delete(Routes.CLUSTER_RESTORE + "/" + id));
+            cluster.get().send(Request.delete(Routes.CLUSTER_RESTORE + "/" + id));
         } catch (CommandFailure e) {
             // The failure that ended the restore is the one to report.
         }
     }
 
     private JsonObject send(Request request, JsonObjectBuilder body) {
-        return cluster.send(request.json(body.build().toString())).json();
+        return cluster.get().send(request.json(body.build().toString())).json();
     }
 
     private static long number(JsonObject object, String name) {

@@ -1,5 +1,7 @@
 package io.concord.cli.backup;
 
+import io.concord.cli.console.Progress;
+import io.concord.cli.console.Terminal;
 import io.concord.core.backup.BackupHeader;
 import io.concord.core.command.CommandCodec;
 import io.concord.core.state.Keyspace;
@@ -31,12 +33,12 @@ record StoredState(Identity identity, KeyspaceView decided, KeyspaceView all) {
      *
      * @param data the data directory of a node, which may be running
      */
-    static StoredState read(Path data) throws IOException {
+    static StoredState read(Path data, Terminal terminal) throws IOException {
         var inner = data.resolve("raft");
         var directory = Files.isDirectory(inner) ? inner : data;
         for (var attempt = 1; ; attempt++) {
             try (var storage = UntouchedDisk.open(directory)) {
-                return read(storage);
+                return read(storage, terminal);
             } catch (IOException | RuntimeException e) {
                 // A running node may have removed a file in the meantime.
                 if (attempt == ATTEMPTS) {
@@ -46,13 +48,14 @@ record StoredState(Identity identity, KeyspaceView decided, KeyspaceView all) {
         }
     }
 
-    private static StoredState read(DurableStorage storage) throws IOException {
+    private static StoredState read(DurableStorage storage, Terminal terminal) throws IOException {
         var keyspace = new Keyspace();
         var snapshot = storage.snapshot();
         if (snapshot != null) {
             try (var source = storage.openSnapshot();
-                    var content = source.content()) {
-                keyspace.restore(content);
+                    var content = source.content();
+                    var progress = Progress.ofStep(terminal, "load", source.totalBytes())) {
+                keyspace.restore(Progress.counting(content, progress));
             }
             keyspace.reach(MembershipCodec.decode(snapshot.membership()).formatLevel());
         }

@@ -36,6 +36,11 @@ public final class Progress implements LongConsumer, AutoCloseable {
         this.total = total;
     }
 
+    /** Returns the display of a preparing or final step. In a file, it prints nothing for a small total, because cron mails each line. */
+    public static Progress ofStep(Terminal terminal, String what, long total) {
+        return new Progress(terminal, what, total < FIRST_BYTES ? 0 : total);
+    }
+
     /** Returns a stream that reports how many bytes have been read from it. */
     public static InputStream counting(InputStream source, LongConsumer progress) {
         return new FilterInputStream(source) {

@@ -133,8 +133,13 @@ public final class AccessOptions {
     }
 
     /** Returns a client for the cluster of {@link #access}. A token file that has changed is read again. */
-    public synchronized RemoteCluster cluster() {
-        var access = access();
+    public RemoteCluster cluster() {
+        return cluster(timeout);
+    }
+
+    /** Like {@link #cluster()}, with at least this timeout. */
+    public synchronized RemoteCluster cluster(Duration timeoutMin) {
+        var access = access().within(timeout.compareTo(timeoutMin) < 0 ? timeoutMin : timeout);
         if (cluster == null || !cluster.access().equals(access)) {
             cluster = new RemoteCluster(access);
         }

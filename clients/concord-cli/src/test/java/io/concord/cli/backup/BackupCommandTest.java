@@ -25,6 +25,8 @@ import io.concord.core.model.NamespaceSettings;
 import io.concord.core.model.Value;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -409,6 +411,32 @@ class BackupCommandTest {
         });
         assertThat(atServer("restore", "--abort")).isZero();
         assertThat(shell.out.toString().strip()).isEqualTo("no restore is running");
+    }
+
+    @Test
+    void a_restore_continues_with_a_renewed_token() throws IOException {
+        var file = Files.write(directory.resolve("a.backup"), backup("c1", NOW, 9));
+        var token = Files.writeString(directory.resolve("token"), shell.store().token());
+        var renewed = shell.token("renewed", "concord-admin");
+        shell.tap().before(request -> {
+            try {
+                Files.writeString(token, renewed);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
+        var words = List.of(
+                "backup",
+                "restore",
+                file.toString(),
+                "--token-file=" + token,
+                "--endpoint=" + shell.tap().endpoint());
+
+        assertThat(shell.piped(InputStream.nullInputStream(), words))
+                .as("%s", shell.err)
+                .isZero();
+
+        assertThat(shell.tap().last().header("Authorization")).isEqualTo("Bearer " + renewed);
     }
 
     @Test

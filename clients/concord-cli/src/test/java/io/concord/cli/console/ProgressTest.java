@@ -54,6 +54,14 @@ class ProgressTest {
     }
 
     @Test
+    void a_file_gets_no_line_for_a_small_step() {
+        Progress.ofStep(Terminal.plain(out, err), "verify", MIB).accept(MIB);
+        Progress.ofStep(Terminal.plain(out, err), "verify", 64 * MIB).accept(32 * MIB);
+
+        assertThat(err.toString().lines()).containsExactly("verify: 32 of 64 MiB (50 %)");
+    }
+
+    @Test
     void messages_in_a_file_are_not_redrawn_even_if_results_go_to_a_terminal() {
         var terminal = new Terminal(new PrintWriter(out), new PrintWriter(err, true), true, false, true, false, null);
 

@@ -82,12 +82,12 @@ public final class BackupReader {
             return null;
         }
         var record = RecordFormat.decode(bytes);
-        BackupTally.require(
-                record.level() <= level(),
-                (record.level() == FormatLevel.HISTORY
-                                ? "history"
-                                : "deleted policies, names of authors or settings for eviction")
-                        + ", which its version " + version + " cannot have");
+        if (record.level() > level()) {
+            throw BackupTally.violated((record.level() == FormatLevel.HISTORY
+                            ? "history"
+                            : "deleted policies, names of authors or settings for eviction")
+                    + ", which its version " + version + " cannot have");
+        }
         tally = tally.with(record);
         return bytes;
     }
@@ -176,18 +176,20 @@ public final class BackupReader {
 
     private byte[] readFrame() throws IOException {
         int length = ByteBuffer.wrap(readBytes(Integer.BYTES)).getInt();
-        BackupTally.require(
-                length >= 0 && length <= RecordFormat.RECORD_BYTES_MAX,
-                "a record of " + length + " bytes; the limit is " + RecordFormat.RECORD_BYTES_MAX);
+        if (length < 0 || length > RecordFormat.RECORD_BYTES_MAX) {
+            throw BackupTally.violated(
+                    "a record of " + length + " bytes; the limit is " + RecordFormat.RECORD_BYTES_MAX);
+        }
         return readBytes(length);
     }
 
     /** Reads piece by piece, so that a false length uses no more memory than there are bytes. */
     private byte[] readBytes(int length) throws IOException {
         byte[] bytes = in.readNBytes(length);
-        BackupTally.require(
-                bytes.length == length,
-                "an incomplete field: the file ends after " + bytes.length + " of " + length + " bytes");
+        if (bytes.length != length) {
+            throw BackupTally.violated(
+                    "an incomplete field: the file ends after " + bytes.length + " of " + length + " bytes");
+        }
         return bytes;
     }
 }

@@ -121,9 +121,9 @@ public record BackupTally(
         public BackupTally stored(BackupRecord.Stored stored) {
             var entry = stored.entry();
             require(before.space != null, "an entry before any namespace");
-            require(
-                    before.lastKey == null || before.lastKey.compareTo(entry.key()) < 0,
-                    "the key '" + entry.key() + "' out of order");
+            if (before.lastKey != null && before.lastKey.compareTo(entry.key()) >= 0) {
+                throw violated("the key '" + entry.key() + "' out of order");
+            }
             return new BackupTally(
                     before.totals.plus(entry), before.lastLease, before.lastRule, before.space, entry.key());
         }
@@ -132,7 +132,12 @@ public record BackupTally(
     /** @throws FormatException if the backup violates a rule */
     static void require(boolean holds, String violation) {
         if (!holds) {
-            throw new FormatException("backup has " + violation);
+            throw violated(violation);
         }
+    }
+
+    /** For checks of each record, which must not build their message unless they fail. */
+    static FormatException violated(String violation) {
+        return new FormatException("backup has " + violation);
     }
 }
