@@ -1,5 +1,7 @@
 package io.concord.cli.backup;
 
+import io.concord.cli.console.CommandFailure;
+import io.concord.cli.console.ExitCodes;
 import io.concord.cli.console.InputFile;
 import io.concord.cli.console.Progress;
 import io.concord.cli.remote.RemoteCommand;
@@ -55,6 +57,11 @@ final class BackupCreateCommand extends RemoteCommand {
         NewBackup.Done made;
         try (var progress = new Progress(terminal(), "backup", 0)) {
             made = place().write(new BackupDownload(access().cluster(), progress), terminal());
+        } catch (CommandFailure e) {
+            // A backup that the node has ended can arrive as a truncated file.
+            throw e.exitCode() == ExitCodes.CHECK_FAILED
+                    ? new CommandFailure(e.exitCode(), e.getMessage() + ". " + BackupDownload.ENDED_HINT)
+                    : e;
         }
         var removed = Json.createArrayBuilder();
         if (target.directory != null) {

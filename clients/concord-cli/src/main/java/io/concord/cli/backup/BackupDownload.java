@@ -19,6 +19,9 @@ import java.util.function.LongConsumer;
  * @param progress receives the number of bytes so far
  */
 record BackupDownload(RemoteCluster cluster, LongConsumer progress) implements NewBackup.Content {
+    static final String ENDED_HINT = "A node ends a slow backup if it needs the memory, and says so in its log."
+            + " Try again, over a faster line or with fewer writes";
+
     private static final int BUFFER_BYTES = 256 * 1024;
 
     /** One sync of gigabytes would delay the syncs of a node on the same disk. */
@@ -48,7 +51,7 @@ record BackupDownload(RemoteCluster cluster, LongConsumer progress) implements N
         for (int left = cluster.access().endpoints().size(); !isCopied(response.body(), file); left--) {
             if (left == 0) {
                 throw CommandFailure.unavailable(
-                        "no node sent the whole backup: the connection broke each time. Try again");
+                        "no node sent the whole backup: the connection broke each time. " + ENDED_HINT);
             }
             response = cluster.openAfter(response.uri(), request);
         }

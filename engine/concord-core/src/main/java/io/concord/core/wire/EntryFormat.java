@@ -95,7 +95,9 @@ public final class EntryFormat {
         long version = in.i64();
         var author = readAuthor(in);
         long writtenMillis = in.i64();
-        var lifetime = new Lifetime(in.i64(), in.i64());
+        var read = new Lifetime(in.i64(), in.i64());
+        // Shared as after a put, so that a restored store needs no more heap than its origin.
+        var lifetime = read.equals(Lifetime.FOREVER) ? Lifetime.FOREVER : read;
         var value = readValue(in);
         return in.intern(
                 Entry.class,
