@@ -36,11 +36,15 @@ final class Machine {
 
         /** Waits for a condition. Fails with the output if the process ends or takes too long. */
         void await(BooleanSupplier ready) throws InterruptedException {
-            var deadline = Instant.now().plus(START_TIMEOUT);
+            await(START_TIMEOUT, ready);
+        }
+
+        void await(Duration timeout, BooleanSupplier ready) throws InterruptedException {
+            var deadline = Instant.now().plus(timeout);
             while (!ready.getAsBoolean()) {
                 if (process.waitFor(100, TimeUnit.MILLISECONDS) || Instant.now().isAfter(deadline)) {
                     throw new IllegalStateException(
-                            "a server did not start; " + log.getFileName() + " says:\n" + output());
+                            "a server has ended or takes too long; " + log.getFileName() + " says:\n" + output());
                 }
             }
         }
@@ -68,7 +72,7 @@ final class Machine {
             Runtime.getRuntime().addShutdownHook(new Thread(machine::clean, "clean"));
             program.run(machine);
             System.exit(0);
-        } catch (Exception | LinkageError e) {
+        } catch (Exception | LinkageError | OutOfMemoryError e) {
             e.printStackTrace();
             System.exit(1);
         }
@@ -76,6 +80,11 @@ final class Machine {
 
     Path path(String name) {
         return directory.resolve(name);
+    }
+
+    /** Returns a directory for logs that stays after the run. */
+    Path keptLogs() throws IOException {
+        return Files.createDirectories(Path.of(directory + "-logs"));
     }
 
     /** Returns consecutive free ports. The ports that are higher by one of the offsets are free, too. */
@@ -101,7 +110,10 @@ final class Machine {
     }
 
     Child start(String name, ProcessBuilder command) throws IOException {
-        var log = path(name + ".log");
+        return start(path(name + ".log"), command);
+    }
+
+    Child start(Path log, ProcessBuilder command) throws IOException {
         return new Child(
                 command.redirectErrorStream(true).redirectOutput(log.toFile()).start(), log);
     }

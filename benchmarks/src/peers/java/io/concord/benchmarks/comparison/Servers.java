@@ -180,7 +180,7 @@ final class Servers {
         return await(ports, members, i -> members.get(i).output().contains(HazelcastMember.READY));
     }
 
-    private static String url(int port) {
+    static String url(int port) {
         return "http://" + HOST + ":" + port;
     }
 
@@ -205,7 +205,7 @@ final class Servers {
                 members.stream().map(member -> member.process().toHandle()).toList());
     }
 
-    private static boolean answers(int port, String request, String expected) {
+    static boolean answers(int port, String request, String expected) {
         try (var socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
             socket.setSoTimeout(1_000);
             socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
