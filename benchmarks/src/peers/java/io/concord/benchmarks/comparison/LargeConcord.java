@@ -165,7 +165,7 @@ final class LargeConcord extends LargeServer {
 
     @Override
     double backgroundSeconds() {
-        return usage.threadSeconds("concord-backgro") + usage.threadSeconds("concord-release");
+        return usage.threadSeconds("concord-backgro");
     }
 
     @Override
