@@ -188,6 +188,9 @@ public final class ListCommand extends RemoteCommand {
                     if (line == null) {
                         throw new IOException("the connection was closed");
                     }
+                    if (!line.startsWith("{")) {
+                        throw new IOException(Escaped.text(line));
+                    }
                     arrived.add(isJson() ? line : row(JsonValues.object(line)));
                 } while (--left > 0 && arrived.length() < PRINTED_CHARS_MAX && lines.ready());
             } finally {

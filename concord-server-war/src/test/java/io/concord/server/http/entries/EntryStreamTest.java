@@ -2,64 +2,44 @@ package io.concord.server.http.entries;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.concord.core.model.Author;
-import io.concord.core.model.Entry;
-import io.concord.core.model.Key;
-import io.concord.core.model.Lifetime;
-import io.concord.core.model.Value;
-import jakarta.json.Json;
+import io.concord.core.model.KeyRange;
+import io.concord.core.model.Namespace;
+import io.concord.core.state.Keyspace;
+import io.concord.server.TestWrites;
+import io.concord.server.service.MemoryGuard;
+import io.concord.server.service.MemoryLog;
+import io.concord.server.service.OpenViews;
+import io.concord.server.service.StoreLimits;
+import io.concord.server.service.StoreService;
+import jakarta.json.JsonValue;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.Iterator;
+import java.time.Clock;
 import org.junit.jupiter.api.Test;
 
-/** Entries are written one at a time. */
 class EntryStreamTest {
-    private static final int ENTRIES = 3;
-
-    private final ByteArrayOutputStream out = new ByteArrayOutputStream();
-
     @Test
-    void each_entry_is_written_as_a_line_before_the_next_one_is_read() throws IOException {
-        new EntryStream(
-                        this::counted,
-                        entry -> Json.createObjectBuilder()
-                                .add("key", entry.key().text())
-                                .build())
+    void a_list_that_the_node_ends_has_the_reason_as_its_last_line() throws IOException {
+        var keyspace = new Keyspace();
+        keyspace.apply(1, TestWrites.put("alice", "1", "r-1"));
+        keyspace.apply(1, TestWrites.put("bob", "2", "r-2"));
+        var views = new OpenViews(0, 0);
+        var store = new StoreService(
+                new MemoryLog(),
+                Clock.systemUTC(),
+                new StoreLimits(1_000, 10, 10_000),
+                new MemoryGuard(() -> 0, () -> 1, () -> false, views));
+        var out = new ByteArrayOutputStream();
+
+        new EntryStream(store.stream(keyspace.view(), Namespace.DEFAULT, KeyRange.ALL), entry -> {
+                    views.clear();
+                    return JsonValue.EMPTY_JSON_OBJECT;
+                })
                 .write(out);
 
         assertThat(out.toString(StandardCharsets.UTF_8))
-                .isEqualTo("{\"key\":\"k0\"}\n{\"key\":\"k1\"}\n{\"key\":\"k2\"}\n");
-    }
-
-    /** Returns entries, and checks before each one that all earlier ones have been written. */
-    private Iterator<Entry> counted() {
-        return new Iterator<>() {
-            private int given;
-
-            @Override
-            public boolean hasNext() {
-                return given < ENTRIES;
-            }
-
-            @Override
-            public Entry next() {
-                assertThat(out.toString(StandardCharsets.UTF_8).lines()).hasSize(given);
-                return entry("k" + given++);
-            }
-        };
-    }
-
-    private static Entry entry(String key) {
-        return new Entry(
-                new Key(key),
-                Value.of(new byte[1], "text/plain"),
-                1,
-                1,
-                1,
-                new Author("", "alice"),
-                0,
-                Lifetime.FOREVER);
+                .startsWith("{}\na list of the namespace 'default' was ended")
+                .hasLineCount(2);
     }
 }

@@ -104,6 +104,12 @@ public final class ByteWriter {
         return this;
     }
 
+    /** Empties the buffer, and keeps its capacity. */
+    public ByteWriter clear() {
+        size = 0;
+        return this;
+    }
+
     public int size() {
         return size;
     }

@@ -100,8 +100,9 @@ final class SnapshotWriter {
             head.i64(space.eviction().maxAgeMillis());
         }
         writeFrame(head);
+        var frame = new ByteWriter();
         for (var entry : space.entries()) {
-            writeFrame(EntryFormat.write(EntryFormat.writerFor(entry.getValue()), entry.getValue()));
+            writeFrame(EntryFormat.write(frame.clear(), entry.getValue()));
         }
     }
 
@@ -146,9 +147,8 @@ final class SnapshotWriter {
     }
 
     private void writeFrame(ByteWriter frame) throws IOException {
-        byte[] content = frame.toByteArray();
-        writeInt(content.length);
-        out.write(content);
+        writeInt(frame.size());
+        frame.writeTo(out);
     }
 
     private void writeInt(int value) throws IOException {

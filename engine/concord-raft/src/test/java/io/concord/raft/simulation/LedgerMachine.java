@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * A state that depends on every command and its index, and reports each command to the ledger. The product's own keyspace decides
@@ -42,6 +43,7 @@ final class LedgerMachine implements TimedStateMachine {
     private long timeMillis;
     private long index;
     private long state;
+    private final AtomicInteger unread = new AtomicInteger();
 
     /** @param remembering if false, every retry counts as a new request: a planted bug */
     LedgerMachine(String member, Ledger ledger, int ballastBytes, boolean remembering) {
@@ -90,9 +92,16 @@ final class LedgerMachine implements TimedStateMachine {
                 new Origin(AUTHOR, new RequestId(request), 1, 1), Command.Write.NO_DEADLINE, INCREMENT);
     }
 
+    /** A member with a large state has no memory for changes during a snapshot. */
+    @Override
+    public boolean isPaused() {
+        return ballastBytes > 1_000 && unread.get() > 0;
+    }
+
     @Override
     public Frozen freeze(int formatLevel) {
-        return new FrozenState(index, state, keyspace.view(), ballastBytes);
+        unread.incrementAndGet();
+        return new FrozenState(index, state, keyspace.view(), ballastBytes, unread);
     }
 
     @Override
@@ -112,9 +121,16 @@ final class LedgerMachine implements TimedStateMachine {
         }
     }
 
-    private record FrozenState(long index, long state, KeyspaceView view, int ballastBytes) implements Frozen {
+    private record FrozenState(long index, long state, KeyspaceView view, int ballastBytes, AtomicInteger unread)
+            implements Frozen {
+        @Override
+        public void discard() {
+            unread.decrementAndGet();
+        }
+
         @Override
         public void writeTo(OutputStream out) throws IOException {
+            discard();
             var data = new DataOutputStream(out);
             data.writeLong(index);
             data.writeLong(state);
@@ -126,6 +142,7 @@ final class LedgerMachine implements TimedStateMachine {
 
         @Override
         public byte[] digest() {
+            discard();
             return ByteBuffer.allocate(Long.BYTES).putLong(state).array();
         }
     }
