@@ -125,6 +125,11 @@ final class LargeConcord extends LargeServer {
     }
 
     @Override
+    double countedBytes() {
+        return metric("concord_store_evictable_bytes");
+    }
+
+    @Override
     double liveBytes() throws IOException, InterruptedException {
         var jcmd = System.getProperty("java.home") + "/bin/jcmd";
         // The histogram counts the objects that are left after a full collection.

@@ -106,6 +106,7 @@ record LargeCosts(LargeSize size, Figures results, Figures details) {
         long heapBytes = (long) heapMegabytes << 20;
         new Dataset(heapBytes, size.valueBytes()).fill(server.becomeCache());
         server.settle();
+        results.put("share of the heap that a cache can use, %", 100 * server.countedBytes() / heapBytes);
         results.put(
                 "share of the heap for the keys and values of a cache, %",
                 100.0 * server.entries() * size.entryBytes() / heapBytes);

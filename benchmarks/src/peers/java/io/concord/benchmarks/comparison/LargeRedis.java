@@ -55,6 +55,11 @@ final class LargeRedis extends LargeServer {
     }
 
     @Override
+    double countedBytes() {
+        return liveBytes();
+    }
+
+    @Override
     double liveBytes() {
         return figure(connection.sync().info("memory"), "used_memory");
     }

@@ -33,6 +33,9 @@ abstract class LargeServer {
 
     abstract long entries();
 
+    /** Returns the memory that the server counts against its limit. */
+    abstract double countedBytes();
+
     abstract double liveBytes() throws Exception;
 
     /** Returns a text that changes with each snapshot. */

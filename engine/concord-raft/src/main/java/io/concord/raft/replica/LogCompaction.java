@@ -1,6 +1,9 @@
 package io.concord.raft.replica;
 
 import io.concord.raft.storage.DurableStorage;
+import io.concord.raft.storage.SnapshotSink;
+import io.concord.raft.storage.SnapshotSource;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides when the log is long enough for a snapshot, and then deletes the entries that the snapshot has. It deletes in small steps,
@@ -16,16 +19,22 @@ final class LogCompaction {
     private final DurableStorage storage;
     private final SnapshotInterval interval;
     private final SnapshotTransfers transfers;
+    private final Host host;
+
+    /** Deleting an open file is quick, because only its last close frees the space. */
+    private @Nullable SnapshotSource replaced;
+
     private long snapshotBytes;
     private long bytesSinceSnapshot;
     private long bytesSinceStep;
     private long nextSpaceCheck;
     private long dispensableIndex;
 
-    LogCompaction(DurableStorage storage, SnapshotInterval interval, SnapshotTransfers transfers) {
+    LogCompaction(DurableStorage storage, SnapshotInterval interval, SnapshotTransfers transfers, Host host) {
         this.storage = storage;
         this.interval = interval;
         this.transfers = transfers;
+        this.host = host;
         restartInterval();
     }
 
@@ -35,6 +44,7 @@ final class LogCompaction {
     }
 
     void restartInterval() {
+        closeReplaced();
         bytesSinceSnapshot = 0;
         nextSpaceCheck = interval.bytesMin() / SPACE_CHECKS;
     }
@@ -70,14 +80,17 @@ final class LogCompaction {
     }
 
     /**
-     * Begins to delete the log for a new snapshot. The entries since the previous snapshot stay for members that are slightly behind.
+     * Installs a snapshot, and begins to delete the log. The entries since the previous snapshot stay for members that are slightly behind.
      * Of a long interval, only the end stays.
      */
-    void created(long previousIndex, long index, long bytes) {
-        long tailBytes = Math.max(interval.bytesMin(), bytes / 8);
+    void install(SnapshotSink finished, long index) {
+        replaced = storage.snapshot() == null ? null : storage.openSnapshot();
+        long previousIndex = replaced == null ? 0 : replaced.mark().index();
+        storage.install(finished);
+        snapshotBytes = finished.bytes();
+        long tailBytes = Math.max(interval.bytesMin(), snapshotBytes / 8);
         long surplus = interval.shareOfState() == 0 ? 0 : storage.logBytes() - bytesSinceSnapshot - tailBytes;
         dispensableIndex = Math.max(previousIndex, Math.min(index, storage.lastIndexOfOldest(surplus)));
-        snapshotBytes = bytes;
         step();
     }
 
@@ -88,9 +101,21 @@ final class LogCompaction {
     void step() {
         long index = Math.min(dispensableIndex, storage.lastIndexOfOldest(1 + bytesSinceStep));
         bytesSinceStep = 0;
-        if (index >= storage.firstIndex()) {
+        long firstIndex = storage.firstIndex();
+        if (index >= firstIndex) {
             long shared = transfers.sharedIndex();
             storage.compactTo(shared < index && mayGrow() ? shared : index);
+        }
+        if (storage.firstIndex() == firstIndex) {
+            closeReplaced();
+        }
+    }
+
+    /** Freeing gigabytes slows each sync, so it follows the deletion of the log, which needs syncs of its own. */
+    private void closeReplaced() {
+        if (replaced != null) {
+            host.inBackground(replaced::close);
+            replaced = null;
         }
     }
 

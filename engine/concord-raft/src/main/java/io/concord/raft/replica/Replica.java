@@ -89,7 +89,7 @@ public final class Replica {
         this.settings = settings;
         this.reads = new PendingReads(firstReadId);
         this.transfers = new SnapshotTransfers(storage, consensus, host, settings.electionMillis());
-        this.compaction = new LogCompaction(storage, snapshotInterval, transfers);
+        this.compaction = new LogCompaction(storage, snapshotInterval, transfers, host);
         this.snapshots = new Snapshots(storage, machine, host, settings.electionMillis(), compaction);
         this.digests = new Digests(host);
         storage.formatLevel(formatLevel());

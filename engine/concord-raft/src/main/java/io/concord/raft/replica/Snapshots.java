@@ -96,18 +96,12 @@ final class Snapshots {
     private void install(SnapshotSink finished, long index) {
         underWay = false;
         failed = false;
-        var previous = storage.snapshot() == null ? null : storage.openSnapshot();
-        long previousIndex = previous == null ? 0 : previous.mark().index();
-        if (previousIndex < index) {
-            storage.install(finished);
-            compaction.created(previousIndex, index, finished.bytes());
+        var newest = storage.snapshot();
+        if (newest == null || newest.index() < index) {
+            compaction.install(finished, index);
             host.snapshotCreated(index);
         } else {
             host.inBackground(finished::discard);
-        }
-        if (previous != null) {
-            // Deleting an open file is quick, because only its last close frees the space.
-            host.inBackground(previous::close);
         }
         answer(index);
     }
