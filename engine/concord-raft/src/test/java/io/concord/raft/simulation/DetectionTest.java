@@ -24,13 +24,13 @@ class DetectionTest {
     /** The planted bugs, each with the seed of a schedule that shows it. */
     static final List<Bug> BUGS = List.of(
             Bug.without(Safeguard.VOTE_ONCE, 2004),
-            Bug.without(Safeguard.VOTE_FOR_COMPLETE_LOGS, 1001),
+            Bug.without(Safeguard.VOTE_FOR_COMPLETE_LOGS, 1002),
             Bug.without(Safeguard.COMMIT_VERIFIED_ONLY, 2004),
             Bug.without(Safeguard.MATCH_PREVIOUS_ENTRY, 15),
             Bug.without(Safeguard.REPLACE_CONFLICTS_ONLY, 1002),
             Bug.without(Safeguard.CONFIRM_READS, 1022),
-            Bug.without(Safeguard.READ_AFTER_OWN_ENTRY, 1002),
-            Bug.without(Safeguard.COUNT_KNOWN_DISKS_ONLY, 2194),
+            Bug.without(Safeguard.READ_AFTER_OWN_ENTRY, 1008),
+            Bug.without(Safeguard.COUNT_KNOWN_DISKS_ONLY, 1837),
             Bug.without(Safeguard.VACATE_BEFORE_REPLACING, 11).withNewDisks(),
             Bug.without(Safeguard.CHANGE_ONE_AT_A_TIME, 2761),
             Bug.without(Safeguard.TIME_FROM_NEWEST_ENTRY, 2),
