@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 class LevelGateTest {
     private static final Command.Write PUT = TestWrites.put("k", "v", "r1");
     private static final Command.Write TOUCH = Releases.touch("k", "r2");
-    private static final Deadline DEADLINE = Deadline.in(Duration.ofSeconds(30));
+    private final Deadline deadline = Deadline.in(Duration.ofSeconds(30));
 
     private final ScheduledThreadPoolExecutor timers = new ScheduledThreadPoolExecutor(1);
     private final List<byte[]> submitted = new ArrayList<>();
@@ -63,7 +63,7 @@ class LevelGateTest {
 
     @Test
     void a_command_at_the_level_of_the_cluster_is_submitted_without_a_read_round() {
-        log.append(PUT, DEADLINE);
+        log.append(PUT, deadline);
 
         assertThat(submitted).hasSize(1);
         assertThat(rounds).isEmpty();
@@ -71,7 +71,7 @@ class LevelGateTest {
 
     @Test
     void a_newer_command_is_refused_with_the_names_of_the_members_to_upgrade() {
-        var touched = log.append(TOUCH, DEADLINE).toCompletableFuture();
+        var touched = log.append(TOUCH, deadline).toCompletableFuture();
         rounds.get(0).complete(0L);
 
         var failure = (RequestFailure) Objects.requireNonNull(
@@ -86,7 +86,7 @@ class LevelGateTest {
 
     @Test
     void a_node_asks_for_the_level_of_the_cluster_before_it_refuses_a_command() {
-        var touched = log.append(TOUCH, DEADLINE).toCompletableFuture();
+        var touched = log.append(TOUCH, deadline).toCompletableFuture();
         assertThat(submitted).isEmpty();
 
         level = 2;
@@ -100,7 +100,7 @@ class LevelGateTest {
     void a_newer_command_is_submitted_at_once_after_the_level_was_raised() {
         level = 2;
 
-        log.append(TOUCH, DEADLINE);
+        log.append(TOUCH, deadline);
 
         assertThat(submitted).hasSize(1);
         assertThat(rounds).isEmpty();
@@ -108,9 +108,9 @@ class LevelGateTest {
 
     @Test
     void a_command_is_encoded_in_the_version_of_the_cluster() {
-        log.append(PUT, DEADLINE);
+        log.append(PUT, deadline);
         level = 2;
-        log.append(PUT, DEADLINE);
+        log.append(PUT, deadline);
 
         assertThat(submitted).extracting(bytes -> (int) bytes[0]).containsExactly(4, 5);
     }
