@@ -1,6 +1,8 @@
 package io.concord.spring;
 
 import java.lang.reflect.Method;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
@@ -11,12 +13,14 @@ import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.Advisor;
+import org.springframework.aop.TargetClassAware;
 import org.springframework.aop.framework.Advised;
 import org.springframework.aop.support.AbstractBeanFactoryPointcutAdvisor;
 import org.springframework.aop.support.AbstractGenericPointcutAdvisor;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.cache.interceptor.AbstractCacheInvoker;
+import org.springframework.cache.interceptor.CacheInterceptor;
 import org.springframework.core.KotlinDetector;
 import org.springframework.util.function.SingletonSupplier;
 
@@ -30,12 +34,19 @@ final class CacheAdvice implements MethodInterceptor {
     /** By the identity hashes of the method and the class. A lost or replaced element only repeats the lookup. */
     private final @Nullable Known[] known = new Known[KNOWN_MAX];
 
+    private final Map<CachedMethod, Optional<FastHits>> fastHits = new ConcurrentHashMap<>();
+
     // Copies from the supplier, which a hit reaches sooner.
     private volatile CachedMethod.@Nullable Source knownSource;
     private volatile @Nullable MethodInterceptor knownInterceptor;
 
     /** The few facts about a cached method that a hit needs. */
-    private record Known(Method method, @Nullable Class<?> target, boolean isAsynchronous, boolean onlyLoads) {}
+    private record Known(
+            Method method,
+            @Nullable Class<?> target,
+            boolean isAsynchronous,
+            boolean onlyLoads,
+            @Nullable FastHits hits) {}
 
     private CacheAdvice(Supplier<Object> spring, @Nullable BeanFactory beans) {
         this.methods = SingletonSupplier.of(() -> new CachedMethod.Source(
@@ -54,6 +65,13 @@ final class CacheAdvice implements MethodInterceptor {
             knownInterceptor = interceptor;
         }
         var method = lookUp(invocation, source);
+        var hits = method.hits();
+        if (hits != null) {
+            var stored = hits.find(invocation.getArguments());
+            if (stored != null) {
+                return hits.result(stored);
+            }
+        }
         var call = method.isAsynchronous() ? asynchronousCall(invocation, source) : new MethodCall(invocation, source);
         try {
             return call.intercept(method.onlyLoads() ? interceptor : call.changing(interceptor));
@@ -90,8 +108,19 @@ final class CacheAdvice implements MethodInterceptor {
         var found = known[index];
         if (found == null || found.method() != method || found.target() != type) {
             var cached = source.of(method, target);
-            found = new Known(method, type, cached.isAsynchronous, cached.onlyLoads);
-            known[index] = found;
+            // Proxies of one class can have targets with different annotations.
+            boolean mayBeFast = source.aspect() instanceof CacheInterceptor
+                    && source.beans() != null
+                    && target != null
+                    && !(target instanceof TargetClassAware);
+            // Spring ignores the annotations until the application has started.
+            boolean isEarly = mayBeFast && cached.changeInterceptor() == null;
+            var hits = mayBeFast && !isEarly
+                    ? fastHits.computeIfAbsent(cached, first -> FastHits.of(first, method))
+                            .orElse(null)
+                    : null;
+            found = new Known(method, type, cached.isAsynchronous, cached.onlyLoads, hits);
+            known[index] = isEarly ? null : found;
         }
         return found;
     }

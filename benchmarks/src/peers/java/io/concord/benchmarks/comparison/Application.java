@@ -29,6 +29,7 @@ final class Application {
     /** A kind of call. */
     enum Work {
         HITS,
+        HITS_BY_EXPRESSION,
         MISSES,
         RARE_CHANGES,
         POPULAR_CHANGES
@@ -41,7 +42,12 @@ final class Application {
     private final List<Catalogue> instances;
 
     Application(String name, Supplier<CacheManager> managers) {
-        this(name, database -> springInstance(name, managers.get(), database));
+        this(name, database -> springInstance(name, managers.get(), database, true));
+    }
+
+    /** Returns an application with Spring's default resolver. Only one on each server can have that, because the caches have fixed names. */
+    static Application ordinary(String name, Supplier<CacheManager> managers) {
+        return new Application(name, database -> springInstance(name, managers.get(), database, false));
     }
 
     /** Takes a function that creates an instance for a database. */
@@ -71,11 +77,14 @@ final class Application {
         }
     }
 
-    private static Catalogue springInstance(String name, CacheManager manager, LongFunction<Product> database) {
+    private static Catalogue springInstance(
+            String name, CacheManager manager, LongFunction<Product> database, boolean hasOwnNames) {
         var cache = name.replaceAll("\\W", "");
         var context = new AnnotationConfigApplicationContext();
         Beans.enableCaching(context, manager);
-        context.registerBean(Names.class, () -> new Names(manager, List.of(cache), List.of(cache + "-misses")));
+        if (hasOwnNames) {
+            context.registerBean(Names.class, () -> new Names(manager, List.of(cache), List.of(cache + "-misses")));
+        }
         context.registerBean(Catalogue.class, () -> new Catalogue(database));
         context.refresh();
         return context.getBean(Catalogue.class);
@@ -108,6 +117,10 @@ final class Application {
         var random = ThreadLocalRandom.current();
         return switch (work) {
             case HITS -> read(catalogue, KEYS + random.nextInt(KEYS));
+            case HITS_BY_EXPRESSION -> {
+                int id = KEYS + random.nextInt(KEYS);
+                yield catalogue.findByExpression(id).id() == id;
+            }
             case MISSES -> read(catalogue, unusedId.getAndIncrement());
             case RARE_CHANGES ->
                 random.nextInt(1_000) == 0 ? change(catalogue, random.nextInt(KEYS)) : read(catalogue, popularId());
@@ -123,7 +136,7 @@ final class Application {
 
     private boolean read(Catalogue catalogue, long id) {
         int oldestAllowed = id < KEYS ? evictedVersions.get((int) id) : 0;
-        var product = catalogue.find(id);
+        var product = isReadOnce(id) ? catalogue.findNew(id) : catalogue.find(id);
         if (product.id() != id) {
             throw new IllegalStateException(name + " returned product " + product.id() + " instead of " + id);
         }

@@ -12,6 +12,7 @@ public final class CacheComparison {
     private static final List<Workload> WORKLOADS = List.of(
             new Workload("hits", Work.HITS, 16),
             new Workload("hits, 1 caller", Work.HITS, 1),
+            new Workload("hits, `key = \"#id\"`", Work.HITS_BY_EXPRESSION, 16),
             new Workload("1 call in 1,000 changes a row", Work.RARE_CHANGES, 16),
             new Workload("1 in 100 changes a popular row", Work.POPULAR_CHANGES, 16),
             new Workload("misses", Work.MISSES, 16),
@@ -28,22 +29,27 @@ public final class CacheComparison {
         var hazelcast = servers.hazelcast();
         var concord = servers.concord();
         var shared = List.of(
-                new Application("Concord, `local`", () -> CacheManagers.concordLocal(concord)),
+                Application.ordinary("Concord, `local`", () -> CacheManagers.concordLocal(concord)),
                 new Application("Concord, `coherent`", () -> CacheManagers.concord(concord, "coherent")),
                 new Application("Concord, no near cache", () -> CacheManagers.concord(concord, "off")),
-                new Application("Redis", () -> CacheManagers.redis(redis)),
+                Application.ordinary("Redis", () -> CacheManagers.redis(redis)),
                 new Application("Hazelcast", () -> CacheManagers.hazelcast(hazelcast, false)),
                 new Application("Hazelcast, near cache", () -> CacheManagers.hazelcast(hazelcast, true)));
         // Caffeine shares nothing between the instances. It only shows the limit for hits.
         var all = new ArrayList<>(shared);
-        all.add(new Application("Caffeine", () -> new CaffeineCacheManager()));
+        all.add(Application.ordinary("Caffeine", () -> new CaffeineCacheManager()));
         System.err.println("Filling the caches ...");
         for (var application : all) {
             application.fill(turns);
         }
         var table =
                 new Table("calls a second", all.stream().map(Application::name).toList());
-        turns.measure(WORKLOADS, workload -> trials(workload, workload.work() == Work.HITS ? all : shared), table);
+        turns.measure(
+                WORKLOADS,
+                workload -> trials(
+                        workload,
+                        workload.work() == Work.HITS || workload.work() == Work.HITS_BY_EXPRESSION ? all : shared),
+                table);
         table.print();
         System.out.println(
                 "With `local` and with Caffeine, each instance runs the method itself. The others share its result.");

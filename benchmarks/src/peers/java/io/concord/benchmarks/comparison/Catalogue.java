@@ -35,6 +35,16 @@ public class Catalogue {
         return database.apply(id);
     }
 
+    @Cacheable(cacheNames = "products", key = "#id")
+    public Product findByExpression(long id) {
+        return find(id);
+    }
+
+    @Cacheable("new-products")
+    public Product findNew(long id) {
+        return find(id);
+    }
+
     @CacheEvict("products")
     public void changed(long id) {
         // The annotation does the work.

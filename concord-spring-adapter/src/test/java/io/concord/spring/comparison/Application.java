@@ -9,7 +9,10 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cache.CacheManager;
+import org.springframework.cache.annotation.CachingConfigurer;
 import org.springframework.cache.annotation.EnableCaching;
+import org.springframework.cache.interceptor.CacheResolver;
+import org.springframework.cache.interceptor.SimpleCacheResolver;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.scheduling.annotation.EnableAsync;
@@ -41,8 +44,15 @@ final class Application implements AutoCloseable {
     @EnableCaching(order = 3)
     static class TransactionAroundCache {}
 
+    private record OwnResolver(CacheResolver cacheResolver) implements CachingConfigurer {}
+
     /** Starts an instance for each cache manager, or one without a cache. Two instances differ in the order of their advices. */
     Application(Class<?> bean, List<? extends CacheManager> managers) {
+        this(bean, managers, true);
+    }
+
+    /** @param hasFastHits if false, a resolver of the application sends every hit through Spring's interceptor */
+    Application(Class<?> bean, List<? extends CacheManager> managers, boolean hasFastHits) {
         this.bean = bean;
         for (int i = 0; i < Math.max(1, managers.size()); i++) {
             var context = new AnnotationConfigApplicationContext();
@@ -51,6 +61,9 @@ final class Application implements AutoCloseable {
                 CacheManager manager = managers.get(i);
                 context.register(i == 0 ? CacheAroundTransaction.class : TransactionAroundCache.class);
                 context.registerBean(CacheManager.class, () -> manager);
+                if (!hasFastHits) {
+                    context.registerBean(OwnResolver.class, () -> new OwnResolver(new SimpleCacheResolver(manager) {}));
+                }
             }
             context.registerBean("shop", bean);
             context.registerBean(JtaTransactionManager.class, () -> transactions);

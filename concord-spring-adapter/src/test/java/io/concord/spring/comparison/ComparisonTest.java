@@ -11,14 +11,17 @@ import io.concord.spring.comparison.Run.Seen;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Random;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import javax.cache.management.CacheStatisticsMXBean;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -122,6 +125,31 @@ class ComparisonTest {
                 .as("an eviction or a put was sent; %s", summary)
                 .isEqualTo(shape != Shape.ONLY_READS);
         verdicts.forEach(verdict -> assertThat(verdict.results()).as(summary).isEqualTo(verdict.idealResults()));
+    }
+
+    @Test
+    void fast_hits_change_no_result_load_or_statistic() throws Exception {
+        assertThat(observe(true)).as("with -Drandom.seed=%d", SEED).containsExactlyElementsOf(observe(false));
+    }
+
+    /** Uses one instance, because the loads of several depend on the timing of their messages. */
+    private static List<String> observe(boolean hasFastHits) throws Exception {
+        var manager = LoadJudge.recommended();
+        var observed = new ArrayList<String>();
+        var random = new Random(SEED);
+        try (var application = new Application(bean, List.of(manager), hasFastHits)) {
+            LoadJudge.opened(manager);
+            var statistics = Objects.requireNonNull(manager.getConcordCache("prices"))
+                    .getNativeCache()
+                    .unwrap(CacheStatisticsMXBean.class);
+            for (int i = 0; i < PROGRAMS; i++) {
+                var program = Program.of(random, 2 * i + 1, Shape.values()[i % Shape.values().length]);
+                new Run(application, program, true).start().get().forEach(seen -> observed.add(seen.toString()));
+                observed.add(statistics.getCacheHits() + " hits, " + statistics.getCacheMisses() + " misses");
+            }
+            assertThat(statistics.getCacheHits()).isPositive();
+        }
+        return observed;
     }
 
     private static @Nullable String difference(Mode mode, Expected expected, List<Seen> all, int index) {

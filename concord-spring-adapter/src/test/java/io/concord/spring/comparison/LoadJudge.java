@@ -35,7 +35,7 @@ final class LoadJudge implements AutoCloseable {
         managers.forEach(LoadJudge::opened);
     }
 
-    private static ConcordCacheManager recommended() {
+    static ConcordCacheManager recommended() {
         var client = new Properties();
         client.setProperty("concord.client.timeout-millis", "30000");
         client.setProperty("concord.client.values", "local");
@@ -49,7 +49,7 @@ final class LoadJudge implements AutoCloseable {
                 .build();
     }
 
-    private static List<LocalState> opened(ConcordCacheManager manager) {
+    static List<LocalState> opened(ConcordCacheManager manager) {
         return List.of(opened(manager, "prices"), opened(manager, "pages"));
     }
 

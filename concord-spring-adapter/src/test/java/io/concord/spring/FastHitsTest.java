@@ -1,0 +1,165 @@
+package io.concord.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.springframework.cache.Cache;
+import org.springframework.cache.annotation.CacheConfig;
+import org.springframework.cache.annotation.Cacheable;
+import org.springframework.cache.annotation.CachingConfigurer;
+import org.springframework.cache.interceptor.CacheInterceptor;
+import org.springframework.cache.interceptor.KeyGenerator;
+import org.springframework.cache.interceptor.SimpleKey;
+
+/** The hits that skip Spring's interceptor, and those that must not. */
+@Tag("boot-3")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class FastHitsTest {
+    private final LocalInstances instances = new LocalInstances();
+    private final LocalInstances.Instance instance = instances.start(builder -> builder, Shop.class);
+    private final Shop shop = instance.beans().getBean(Shop.class);
+    private final Cache cache = instance.cache("prices");
+
+    /** A key that notices who looks it up. */
+    static final class Article {
+        boolean wasIntercepted;
+
+        @Override
+        public int hashCode() {
+            wasIntercepted = Stream.of(new Throwable().getStackTrace())
+                    .anyMatch(frame -> frame.getClassName().equals(CacheInterceptor.class.getName()));
+            return 1;
+        }
+
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Article;
+        }
+    }
+
+    static class Inherited {
+        @Cacheable("prices")
+        public String inherited(Object id) {
+            return "loaded";
+        }
+    }
+
+    @CacheConfig(cacheNames = "prices")
+    static class Shop extends Inherited {
+        @Cacheable
+        public String price(Object id) {
+            return "loaded";
+        }
+
+        @Cacheable
+        public String price(Object id, String currency) {
+            return "loaded";
+        }
+
+        @Cacheable(key = "#id", unless = "#result == null")
+        public String named(String user, @Nullable Object id) {
+            return "loaded";
+        }
+
+        @Cacheable(key = "#p1", sync = true)
+        public String numbered(String user, Object id) {
+            return "loaded";
+        }
+
+        @Cacheable(key = "#p0")
+        public String misleading(String user, Object p0) {
+            return "loaded";
+        }
+
+        @Cacheable
+        public Optional<String> optional(Object id) {
+            return Optional.of("loaded");
+        }
+
+        @Cacheable(condition = "false")
+        public String never(Object id) {
+            return "loaded";
+        }
+
+        @Cacheable(sync = true, unless = "false")
+        public String invalid(Object id) {
+            return "loaded";
+        }
+    }
+
+    static class TenantKeys implements CachingConfigurer {
+        @Override
+        public KeyGenerator keyGenerator() {
+            return (target, method, arguments) -> "acme:" + arguments[0];
+        }
+    }
+
+    @AfterAll
+    void stop() {
+        instances.close();
+    }
+
+    @Test
+    void plain_methods_find_the_key_that_spring_has_stored_without_its_interceptor() {
+        assertFast(shop::price);
+        assertFast(shop::inherited);
+        assertFast(shop::optional);
+        assertFast(id -> shop.price(id, "EUR"));
+        assertFast(id -> shop.named("alice", id));
+        assertFast(id -> shop.numbered("alice", id));
+        assertFast(id -> shop.misleading("alice", id));
+    }
+
+    @Test
+    void overloaded_methods_have_their_own_keys() {
+        cache.put(1, "plain");
+        cache.put(new SimpleKey(1, "EUR"), "in euros");
+
+        assertThat(shop.price(1)).isEqualTo("plain");
+        assertThat(shop.price(1, "EUR")).isEqualTo("in euros");
+    }
+
+    @Test
+    void a_cached_null_is_null_or_an_empty_optional() {
+        cache.put(2, null);
+
+        assertThat(shop.price(2)).isNull();
+        assertThat(shop.optional(2)).isEmpty();
+    }
+
+    @Test
+    void springs_conditions_and_refusals_apply_to_a_cached_key() {
+        cache.put(3, "cached");
+
+        assertThat(shop.never(3)).isEqualTo("loaded");
+        assertThatThrownBy(() -> shop.invalid(3)).hasMessageContaining("unless");
+        assertThatThrownBy(() -> shop.named("alice", null)).hasMessageContaining("Null key");
+    }
+
+    @Test
+    void a_key_generator_of_the_application_decides_the_key() {
+        var other = instances.start(builder -> builder, Shop.class, TenantKeys.class);
+        other.cache("prices").put(4, "of no tenant");
+
+        assertThat(other.beans().getBean(Shop.class).price(4)).isEqualTo("loaded");
+    }
+
+    private void assertFast(Function<Article, Object> method) {
+        cache.clear();
+        var missed = new Article();
+        var loaded = method.apply(missed);
+        assertThat(missed.wasIntercepted).isTrue();
+
+        var found = new Article();
+        assertThat(method.apply(found)).isEqualTo(loaded);
+        assertThat(found.wasIntercepted).isFalse();
+    }
+}
