@@ -207,7 +207,8 @@ public final class Node implements AutoCloseable {
                         () -> log.localView().memoryBytes(),
                         member.cluster()::memoryBytesMax,
                         member.cluster()::isDiskNearlyFull,
-                        member.openViews()),
+                        member.openViews(),
+                        member::allCountOpenViews),
                 access,
                 member.cacheUse(),
                 member.subscribers().confirmations());

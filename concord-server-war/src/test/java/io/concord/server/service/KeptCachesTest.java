@@ -56,7 +56,8 @@ class KeptCachesTest {
                     () -> log.localView().memoryBytes(),
                     () -> limitBytes,
                     () -> isDiskNearlyFull,
-                    new OpenViews(Long.MAX_VALUE, 0)));
+                    new OpenViews(Long.MAX_VALUE, 0),
+                    () -> true));
 
     @BeforeEach
     void openCodes() {

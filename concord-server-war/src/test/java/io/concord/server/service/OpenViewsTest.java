@@ -20,6 +20,7 @@ import io.concord.core.model.Value;
 import io.concord.core.operation.DataOperation;
 import io.concord.core.state.RetainedMemory;
 import io.concord.server.ops.FakeCluster;
+import io.concord.server.service.cache.MemoryShares;
 import java.io.IOException;
 import java.lang.ref.WeakReference;
 import java.time.Clock;
@@ -41,13 +42,21 @@ class OpenViewsTest {
             log,
             Clock.systemUTC(),
             new StoreLimits(1_000, 10, 10_000),
-            new MemoryGuard(() -> 0, () -> 1, () -> false, views));
+            new MemoryGuard(() -> 0, () -> 1, () -> false, views, () -> true));
     private int requests;
 
     @BeforeEach
     void fill() {
         log.onApplied(() -> views.update(log.localView()));
         putAll("orders/", 100);
+    }
+
+    @Test
+    void writes_to_caches_wait_earlier_beside_a_member_that_does_not_count_its_views() {
+        var shares = new MemoryShares(1_000, 500, 500, 0);
+
+        assertThat(shares.cachesMayGrow(true)).isTrue();
+        assertThat(shares.cachesMayGrow(false)).isFalse();
     }
 
     @Test

@@ -1,5 +1,7 @@
 package io.concord.cli.members;
 
+import io.concord.core.doctor.Check;
+import io.concord.core.doctor.Fault;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import java.util.ArrayList;
@@ -25,7 +27,12 @@ record UpgradeReport(Optional<String> leader, int formatLevel, List<Member> memb
         var seen = views.stream().filter(StatusView::leads).findFirst().orElse(views.get(0));
         var members = seen.members();
         var problems = new ArrayList<>(silent);
-        problems.addAll(StatusView.health(views).problems());
+        // Full memory is no reason to wait, because its remedy is to restart one member after the other.
+        StatusView.health(views).faults().stream()
+                .filter(fault -> fault.check() != Check.MEMORY)
+                .map(Fault::describe)
+                .distinct()
+                .forEach(problems::add);
         long left = members.stream()
                         .filter(member -> member.voter() && member.reachable())
                         .count()

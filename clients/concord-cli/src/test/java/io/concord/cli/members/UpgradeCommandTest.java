@@ -50,6 +50,17 @@ class UpgradeCommandTest {
     }
 
     @Test
+    void full_memory_does_not_block_the_restart_that_gives_a_member_more() {
+        var fault =
+                "\"faults\":[{\"check\":\"%s\",\"subject\":\"n2\",\"severity\":\"degraded\",\"text\":\"full\"}],\"members\"";
+        answers.add(status("n1", 2, N1, N2, N3).replace("\"members\"", fault.formatted("memory")));
+        answers.add(status("n1", 2, N1, N2, N3).replace("\"members\"", fault.formatted("disk")));
+
+        assertThat(run("check")).isZero();
+        assertThat(run("check")).isEqualTo(3);
+    }
+
+    @Test
     void a_member_can_be_stopped_if_all_are_up_to_date() {
         answers.add(status("n1", 2, N1, N2, N3));
 

@@ -21,8 +21,8 @@ public record MemoryShares(long limit, long used, long caches, long history) {
     /** The part beside a member that does not count its open views. Its heap must hold busy caches twice during a snapshot. */
     private static final double CACHES_KEEP_TWICE = 0.4;
 
-    /** Above this part of that memory, writes to caches wait for the eviction. */
-    private static final double CACHES_WAIT = 0.98;
+    /** If caches exceed their part of that memory by this much, their writes wait for the eviction. */
+    private static final double CACHES_EXCESS = 0.1;
 
     public static MemoryShares of(KeyspaceView view, long limit) {
         return new MemoryShares(
@@ -52,8 +52,9 @@ public record MemoryShares(long limit, long used, long caches, long history) {
         return (long) (CACHES_END * limit) - firm();
     }
 
-    public boolean cachesMayGrow() {
-        return caches < CACHES_WAIT * freeForCaches();
+    /** @param allCountOpenViews false while {@link #cachesMaxOfEarlierRelease} applies */
+    public boolean cachesMayGrow(boolean allCountOpenViews) {
+        return caches < ((allCountOpenViews ? CACHES_KEEP : CACHES_KEEP_TWICE) + CACHES_EXCESS) * freeForCaches();
     }
 
     /** Returns the size above which the history loses its oldest versions. */

@@ -111,6 +111,12 @@ final class LogCompaction {
         }
     }
 
+    /** Gives up the log before the present snapshot. A small log is deleted at once, and the rest of a large one in steps. */
+    void makeSpace(long snapshotIndex) {
+        dispensableIndex = snapshotIndex;
+        storage.compactTo(Math.min(snapshotIndex, storage.lastIndexOfOldest(2 * interval.bytesMin())));
+    }
+
     /** Freeing gigabytes slows each sync, so it follows the deletion of the log, which needs syncs of its own. */
     private void closeReplaced() {
         if (replaced != null) {
@@ -121,6 +127,6 @@ final class LogCompaction {
 
     private boolean mayGrow() {
         return storage.logBytes() <= CATCH_UP_SNAPSHOTS_MAX * snapshotBytes
-                && hasSpaceFor(snapshotBytes + interval.bytesMin());
+                && hasSpaceFor(snapshotBytes + snapshotBytes / 4 + 2 * interval.bytesMin());
     }
 }

@@ -73,7 +73,8 @@ final class SnapshotTransfers {
         }
         for (var to : sending.keySet().toArray(String[]::new)) {
             var transfer = Objects.requireNonNull(sending.get(to));
-            if (consensus.isConnected(to)) {
+            // Without the entries after it, the file does not help the member, and must not fill the disk for long.
+            if (consensus.isConnected(to) && transfer.index() >= storage.firstIndex() - 1) {
                 transfer.receiverIsConnected(now);
             }
             if (!consensus.isLeader() || consensus.matchIndices().getOrDefault(to, 0L) >= transfer.index()) {

@@ -116,7 +116,7 @@ final class Snapshots {
         failed = true;
         var present = storage.snapshot();
         if (present != null) {
-            storage.compactTo(present.index());
+            compaction.makeSpace(present.index());
         }
         host.warn("the snapshot at " + index + " could not be written (" + reason.getMessage() + "). The log keeps "
                 + storage.logBytes() + " bytes until a snapshot succeeds: free some disk space");

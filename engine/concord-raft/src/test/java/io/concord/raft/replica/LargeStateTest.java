@@ -90,7 +90,7 @@ class LargeStateTest {
     }
 
     @Test
-    void a_member_that_hangs_does_not_let_the_log_grow_without_a_limit() {
+    void a_member_that_hangs_keeps_neither_the_log_nor_an_old_snapshot_on_the_leaders_disk() {
         joinSlowly();
 
         for (int i = 0; i < 6; i++) {
@@ -98,6 +98,8 @@ class LargeStateTest {
         }
 
         assertThat(members.leader().logBytes()).isLessThan(2 * STATE_BYTES);
+        idle(7_000);
+        assertThat(members.leader().replacedSnapshotBytes()).isZero();
     }
 
     @Test

@@ -214,6 +214,10 @@ final class Members {
             return now < loadedMillis;
         }
 
+        long replacedSnapshotBytes() {
+            return storage.replacedSnapshotBytes();
+        }
+
         long logBytes() {
             return storage.logBytes();
         }
