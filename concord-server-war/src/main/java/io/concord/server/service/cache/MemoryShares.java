@@ -52,7 +52,7 @@ public record MemoryShares(long limit, long used, long caches, long history) {
         return (long) (CACHES_END * limit) - firm();
     }
 
-    /** @param allCountOpenViews false while {@link #cachesMaxOfEarlierRelease} applies */
+    /** Returns whether writes to caches need not wait. The argument is false while {@link #cachesMaxOfEarlierRelease} applies. */
     public boolean cachesMayGrow(boolean allCountOpenViews) {
         return caches < ((allCountOpenViews ? CACHES_KEEP : CACHES_KEEP_TWICE) + CACHES_EXCESS) * freeForCaches();
     }
