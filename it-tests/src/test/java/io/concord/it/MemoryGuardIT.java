@@ -76,7 +76,7 @@ class MemoryGuardIT {
         for (var i = 0; i < 10; i++) {
             assertThat(node.put("big-" + i, VALUE).statusCode()).isEqualTo(201);
         }
-        await().until(() -> cached() <= 4);
+        await().until(() -> cached() <= 2);
         assertThat(historyNumber("changes")).isGreaterThanOrEqualTo(3);
 
         assertThat(fill()).isEqualTo(STORE_BYTES_MAX / VALUE.length() - 1);

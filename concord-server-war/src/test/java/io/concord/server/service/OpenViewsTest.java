@@ -53,7 +53,7 @@ class OpenViewsTest {
 
     @Test
     void writes_to_caches_wait_earlier_beside_a_member_that_does_not_count_its_views() {
-        var shares = new MemoryShares(1_000, 500, 500, 0);
+        var shares = new MemoryShares(1L << 30, 1L << 29, 1L << 29, 0);
 
         assertThat(shares.cachesMayGrow(true)).isTrue();
         assertThat(shares.cachesMayGrow(false)).isFalse();

@@ -24,6 +24,9 @@ public record MemoryShares(long limit, long used, long caches, long history) {
     /** If caches exceed their part of that memory by this much, their writes wait for the eviction. */
     private static final double CACHES_EXCESS = 0.1;
 
+    /** With little free memory, caches also leave room for one batch of other writes, down to {@link #CACHES_KEEP_TWICE}. */
+    private static final int BATCH_BYTES = 4 << 20;
+
     public static MemoryShares of(KeyspaceView view, long limit) {
         return new MemoryShares(
                 limit,
@@ -39,7 +42,8 @@ public record MemoryShares(long limit, long used, long caches, long history) {
 
     /** Returns the size above which caches lose entries. */
     public long cachesMax() {
-        return (long) (CACHES_KEEP * freeForCaches());
+        double free = freeForCaches();
+        return Math.max(cachesMaxOfEarlierRelease(), (long) Math.min(CACHES_KEEP * free, free - BATCH_BYTES));
     }
 
     /** Like {@link #cachesMax}, while a member of an earlier release does not count its open views. */
@@ -54,7 +58,8 @@ public record MemoryShares(long limit, long used, long caches, long history) {
 
     /** Returns whether writes to caches need not wait. The argument is false while {@link #cachesMaxOfEarlierRelease} applies. */
     public boolean cachesMayGrow(boolean allCountOpenViews) {
-        return caches < ((allCountOpenViews ? CACHES_KEEP : CACHES_KEEP_TWICE) + CACHES_EXCESS) * freeForCaches();
+        return caches
+                < (allCountOpenViews ? cachesMax() : cachesMaxOfEarlierRelease()) + CACHES_EXCESS * freeForCaches();
     }
 
     /** Returns the size above which the history loses its oldest versions. */

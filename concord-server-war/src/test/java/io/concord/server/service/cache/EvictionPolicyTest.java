@@ -60,6 +60,11 @@ class EvictionPolicyTest {
     }
 
     @Test
+    void caches_get_three_quarters_of_an_empty_store_of_the_default_size() {
+        assertThat(new MemoryShares(600L << 20, 0, 0, 0).cachesMax()).isGreaterThan(450L << 20);
+    }
+
+    @Test
     void a_cache_shrinks_to_its_limit_of_bytes() {
         var pages = open("pages", 0, 10_000);
 
@@ -80,7 +85,7 @@ class EvictionPolicyTest {
 
         assertThat(summary(small).entries()).isEqualTo(20);
         assertThat(summary(Namespace.DEFAULT).entries()).isEqualTo(200);
-        assertThat(keyspace.view().memoryBytes()).isBetween(165_000L, 175_000L);
+        assertThat(keyspace.view().memoryBytes()).isBetween(125_000L, 140_000L);
     }
 
     @ParameterizedTest
