@@ -17,9 +17,18 @@ import java.util.concurrent.Executor;
 public final class SimulatedManagers {
     private final ManagerKey key =
             new ManagerKey(URI.create("concord://simulated:9080"), SimulatedManagers.class.getClassLoader());
-    private final ClientSettings settings = ClientSettings.read(key.uri(), new Properties(), key.classLoader());
-    private final Codecs codecs = new Codecs(
-            key.classLoader(), SerialSettings.defaults(), settings.values().compressFromBytes());
+    private final ClientSettings settings;
+    private final Codecs codecs;
+
+    public SimulatedManagers() {
+        this(new Properties());
+    }
+
+    public SimulatedManagers(Properties properties) {
+        this.settings = ClientSettings.read(key.uri(), properties, key.classLoader());
+        this.codecs = new Codecs(
+                key.classLoader(), SerialSettings.defaults(), settings.values().compressFromBytes());
+    }
 
     public ConcordCaches create(StoreConnection connection, Timer timer, LocalConnection localCaches) {
         var environment = new ManagerEnvironment(

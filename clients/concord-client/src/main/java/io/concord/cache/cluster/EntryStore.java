@@ -174,10 +174,19 @@ public record EntryStore<K, V>(
 
         /** Like {@link #readFromCluster}, but decodes nothing, and completes on a thread of the connection. */
         public CompletionStage<DataOutcome.Found> readEncoded(Key key) {
+            return readEncoded(key, Handling.USUAL);
+        }
+
+        /** Like {@link #readEncoded(Key)}, but as consistent as the near cache's own reads. A write must check the entry's revision. */
+        public CompletionStage<DataOutcome.Found> readForProcessor(Key key) {
+            return readEncoded(key, store.near.trustsClocks() ? Handling.USUAL.trustingClocks() : Handling.USUAL);
+        }
+
+        private CompletionStage<DataOutcome.Found> readEncoded(Key key, Handling handling) {
             var get = new BatchOperation.Get(store.at(key), false);
             return store.opening
                     .whenOpen(() -> store.connection
-                            .read(get, left)
+                            .read(get, handling.within(left))
                             .whenComplete((reply, failure) -> store.near.invalidate(key)))
                     .thenApply(reply -> (DataOutcome.Found) reply.outcome());
         }

@@ -136,6 +136,11 @@ final class CoherentNearCache extends LocalCopies {
     }
 
     @Override
+    public boolean trustsClocks() {
+        return true;
+    }
+
+    @Override
     public boolean isBounded() {
         return false;
     }

@@ -33,6 +33,11 @@ public interface NearCache extends AutoCloseable, NearCacheStatistics {
     /** Returns whether a read may return an entry that has changed since. */
     boolean isBounded();
 
+    /** Returns whether the leader may answer reads under its lease. See {@link Handling#trustsClocks}. */
+    default boolean trustsClocks() {
+        return false;
+    }
+
     /** Returns whether nothing is ever kept. */
     default boolean isOff() {
         return false;

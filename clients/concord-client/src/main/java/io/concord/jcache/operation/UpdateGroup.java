@@ -95,7 +95,7 @@ final class UpdateGroup {
 
     private void read(ObjLongConsumer<Optional<Entry>> then) {
         long arrivals = queues.arrivals();
-        Stages.of(() -> first.call.access().within(first.left()).readEncoded(key))
+        Stages.of(() -> first.call.access().within(first.left()).readForProcessor(key))
                 .whenComplete((found, failure) -> {
                     if (failure == null) {
                         then.accept(found.entry(), arrivals);

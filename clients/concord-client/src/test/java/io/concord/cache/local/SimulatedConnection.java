@@ -16,6 +16,7 @@ import io.concord.core.protocol.batch.BatchOperation.Changes;
 import io.concord.core.protocol.batch.BatchOutcome;
 import io.concord.jcache.api.IndeterminateException;
 import io.concord.jcache.api.RefusedException;
+import io.concord.transport.Handling;
 import io.concord.transport.StampLine;
 import io.concord.transport.StoreConnection;
 import io.concord.transport.WatchObserver;
@@ -53,8 +54,16 @@ public final class SimulatedConnection implements StoreConnection, Timer {
     /** Delays the next answer to a waiting request. */
     long nextPushMillis;
 
+    /** Delays the requests that wait for the other instances, so that later requests overtake them. */
+    long awaitingDelayMillis;
+
+    /** Replaces the random time of each message to or from a member, unless it is 0. */
+    long latencyMillis;
+
     /** Counts the requests that the leader may hold. */
     long waitingRequests;
+
+    int readsTrustingClocks;
 
     /** Fails each request. */
     @Nullable RefusedException refusal;
@@ -126,6 +135,12 @@ public final class SimulatedConnection implements StoreConnection, Timer {
     }
 
     @Override
+    public CompletionStage<Reply> read(BatchOperation.Read read, Handling handling) {
+        readsTrustingClocks += handling.trustsClocks() ? 1 : 0;
+        return read(read);
+    }
+
+    @Override
     public CompletionStage<Reply> read(BatchOperation.Read read) {
         if (read instanceof BatchOperation.Get get) {
             return send(ATTEMPT_MILLIS, 2, answer -> answer.accept(new DataOutcome.Found(1, members.get(get.at()))))
@@ -152,6 +167,11 @@ public final class SimulatedConnection implements StoreConnection, Timer {
     @Override
     public CompletionStage<Outcome> toLeader(BatchOperation.ToLeader request) {
         waitingRequests += request.stale() ? 1 : 0;
+        if (awaitingDelayMillis > 0 && request instanceof BatchOperation.Notify notify && notify.awaits()) {
+            var sent = new CompletableFuture<Boolean>();
+            later(awaitingDelayMillis, () -> sent.complete(true));
+            return sent.thenCompose(now -> ask(request, ATTEMPT_MILLIS + SimulatedMembers.WAIT_MILLIS, 1));
+        }
         return ask(request, request.stale() ? ATTEMPT_MILLIS + SimulatedMembers.WAIT_MILLIS : ATTEMPT_MILLIS, 1);
     }
 
@@ -276,7 +296,9 @@ public final class SimulatedConnection implements StoreConnection, Timer {
     }
 
     private void transmit(Runnable arrival) {
-        if (world.now >= cutOffUntil) {
+        if (world.now >= cutOffUntil && latencyMillis > 0) {
+            world.after(latencyMillis, arrival);
+        } else if (world.now >= cutOffUntil) {
             world.send(arrival);
         }
     }
