@@ -12,12 +12,17 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.springframework.cache.Cache;
+import org.springframework.cache.CacheManager;
 import org.springframework.cache.annotation.CacheConfig;
 import org.springframework.cache.annotation.Cacheable;
 import org.springframework.cache.annotation.CachingConfigurer;
 import org.springframework.cache.interceptor.CacheInterceptor;
+import org.springframework.cache.interceptor.CacheOperationSource;
 import org.springframework.cache.interceptor.KeyGenerator;
 import org.springframework.cache.interceptor.SimpleKey;
+import org.springframework.cache.transaction.TransactionAwareCacheManagerProxy;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Primary;
 
 /** The hits that skip Spring's interceptor, and those that must not. */
 @Tag("boot-3")
@@ -102,6 +107,25 @@ class FastHitsTest {
         }
     }
 
+    static class OwnInterceptor {
+        @Bean
+        @Primary
+        CacheInterceptor subclass(CacheOperationSource operations) {
+            var own = new CacheInterceptor() {
+                private static final long serialVersionUID = 1;
+            };
+            own.setCacheOperationSource(operations);
+            return own;
+        }
+    }
+
+    record Decorators(ConcordCacheManager manager) implements CachingConfigurer {
+        @Override
+        public CacheManager cacheManager() {
+            return new TransactionAwareCacheManagerProxy(manager);
+        }
+    }
+
     @AfterAll
     void stop() {
         instances.close();
@@ -150,6 +174,31 @@ class FastHitsTest {
         other.cache("prices").put(4, "of no tenant");
 
         assertThat(other.beans().getBean(Shop.class).price(4)).isEqualTo("loaded");
+    }
+
+    @Test
+    void an_interceptor_of_the_application_sees_each_hit() {
+        var beans = instances
+                .start(builder -> builder, Shop.class, OwnInterceptor.class)
+                .beans();
+
+        assertIntercepted(beans.getBean(Shop.class));
+    }
+
+    @Test
+    void a_decorator_of_the_application_sees_each_hit() {
+        var beans = instances
+                .start(builder -> builder, Shop.class, Decorators.class)
+                .beans();
+
+        assertIntercepted(beans.getBean(Shop.class));
+    }
+
+    private static void assertIntercepted(Shop other) {
+        other.price(new Article());
+        var found = new Article();
+        other.price(found);
+        assertThat(found.wasIntercepted).isTrue();
     }
 
     private void assertFast(Function<Article, Object> method) {
