@@ -53,6 +53,12 @@ final class CacheManagers {
         return redis(cluster, RedisSerializer.java());
     }
 
+    static CacheManager redis(Cluster cluster, String cachePrefix) {
+        return RedisCacheManager.builder(redisWriter(cluster))
+                .cacheDefaults(RedisCacheConfiguration.defaultCacheConfig().prefixCacheNameWith(cachePrefix))
+                .build();
+    }
+
     static CacheManager redisWithJson(Cluster cluster) {
         var mapper = new JsonMapper();
         return redis(

@@ -16,14 +16,17 @@ final class DelayedLink implements Closeable {
     private final int target;
     private final long delayNanos;
 
-    DelayedLink(int target, Duration roundTrip) throws IOException {
+    private DelayedLink(int target, Duration roundTrip) throws IOException {
         this.target = target;
         this.delayNanos = roundTrip.toNanos() / 2;
         new Thread(this::accept, "link-accept").start();
     }
 
-    int port() {
-        return listener.getLocalPort();
+    /** Opens a link until the end of the run, and returns its port. */
+    static int open(Machine machine, int target, Duration roundTrip) throws IOException {
+        var link = new DelayedLink(target, roundTrip);
+        machine.atEnd(link);
+        return link.listener.getLocalPort();
     }
 
     private void accept() {

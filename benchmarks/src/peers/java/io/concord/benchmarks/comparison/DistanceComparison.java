@@ -1,6 +1,5 @@
 package io.concord.benchmarks.comparison;
 
-import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,8 +40,8 @@ public final class DistanceComparison {
             var name = "shop" + columns.size();
             Till.createTable(database, name);
             var links = List.of(
-                            delayed(machine, concord, distance.writerMillis()),
-                            delayed(machine, concord, distance.readerMillis()))
+                            concord.delayed(machine, Duration.ofMillis(distance.writerMillis())),
+                            concord.delayed(machine, Duration.ofMillis(distance.readerMillis())))
                     .iterator();
             var tills = new SpringTills(pools, name, () -> CacheManagers.concordLocal(links.next(), name + "."));
             columns.add(new Column(distance.title(), tills));
@@ -60,16 +59,6 @@ public final class DistanceComparison {
                 new Distance("no delay", 0, 0),
                 new Distance(members + " ms to the members", members, members),
                 new Distance("one reader at " + reader + " ms", 0, reader));
-    }
-
-    private static Servers.Secured delayed(Machine machine, Servers.Secured concord, int millis) throws IOException {
-        var ports = new ArrayList<Integer>();
-        for (int port : concord.cluster().ports()) {
-            var link = new DelayedLink(port, Duration.ofMillis(millis));
-            machine.atEnd(link);
-            ports.add(link.port());
-        }
-        return new Servers.Secured(new Cluster(ports, concord.cluster().members()), concord.token());
     }
 
     private static List<Workload> workloads() {

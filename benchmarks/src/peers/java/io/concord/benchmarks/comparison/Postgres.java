@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import org.springframework.util.FileSystemUtils;
 
@@ -55,6 +56,15 @@ final class Postgres {
     }
 
     String url(String database) {
+        return url(port, database);
+    }
+
+    /** Returns the address of the server behind a delayed network. */
+    String delayedUrl(Duration roundTrip) throws IOException {
+        return url(DelayedLink.open(machine, port, roundTrip), "postgres");
+    }
+
+    private static String url(int port, String database) {
         return "jdbc:postgresql://" + Machine.HOST + ":" + port + "/" + database + "?user=benchmark";
     }
 

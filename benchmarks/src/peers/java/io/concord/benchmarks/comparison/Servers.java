@@ -10,6 +10,7 @@ import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
@@ -33,6 +34,10 @@ final class Servers {
     record Secured(Cluster cluster, String token) {
         URI uri() {
             return URI.create("concord+http://" + cluster.addresses("") + "/");
+        }
+
+        Secured delayed(Machine machine, Duration roundTrip) throws IOException {
+            return new Secured(cluster.delayed(machine, roundTrip), token);
         }
 
         Properties properties(String nearCache) {

@@ -1,46 +1,96 @@
 package io.concord.benchmarks.comparison;
 
 import com.zaxxer.hikari.HikariDataSource;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
+import org.springframework.cache.CacheManager;
 
 /** Compares updates of a PostgreSQL table without a cache, with Concord's local values and with Redis. */
 public final class WriteComparison {
     private static final List<String> COLUMNS = List.of("no cache", "Concord, `local`", "Redis");
     private static final int CALLERS_MAX = 16;
 
-    /** @param tills in the order of the columns */
-    private record Workload(String title, int callers, List<Till> tills) {}
+    private static final Duration ROUND_TRIP = Duration.ofMillis(2);
+
+    /** Longer than the gaps between the commits of a busy instance. */
+    private static final Duration CALM_PAUSE = Duration.ofMillis(21);
+
+    /**
+     * @param pause before each call; it does not count for the rate
+     * @param tills in the order of the columns
+     */
+    private record Workload(String title, int callers, Duration pause, List<Till> tills) {}
 
     private WriteComparison() {}
 
     public static void main(String[] arguments) {
         System.setProperty("org.jboss.logging.provider", "jdk");
         Logger.getLogger("").setLevel(Level.WARNING);
-        Machine.run(machine -> run(new Turns(20, 15, 200), new Servers(machine), new Postgres(machine)));
+        Machine.run(machine -> run(new Turns(20, 15, 200), machine));
     }
 
-    private static void run(Turns turns, Servers servers, Postgres database) throws Exception {
-        var tills = tills(servers, database);
+    private static void run(Turns turns, Machine machine) throws Exception {
+        var database = new Postgres(machine);
+        var servers = new Servers(machine);
+        var redis = servers.redis();
+        var concord = servers.concord();
+        var tills = tills(concord, redis, database);
         var workloads = new ArrayList<Workload>();
-        tills.forEach((title, row) -> workloads.add(new Workload(title + ", 1 caller", 1, row)));
-        tills.forEach((title, row) -> workloads.add(new Workload(title + ", 16 callers", CALLERS_MAX, row)));
+        tills.forEach((title, row) -> workloads.add(new Workload(title + ", 1 caller", 1, Duration.ZERO, row)));
+        tills.forEach(
+                (title, row) -> workloads.add(new Workload(title + ", 16 callers", CALLERS_MAX, Duration.ZERO, row)));
+        // An instance stays busy for a second, so each of these rows has instances of its own.
+        var products = new Products(machine, database, concord, redis);
+        workloads.add(new Workload("calm writer", 1, CALM_PAUSE, products.tills("calm", Duration.ZERO)));
+        workloads.add(new Workload(
+                "calm writer, 2 ms to each server", 1, CALM_PAUSE, products.tills("far_calm", ROUND_TRIP)));
+        workloads.add(new Workload(
+                "busy writer, 2 ms to each server", 1, Duration.ZERO, products.tills("far_busy", ROUND_TRIP)));
+        var only = System.getProperty("benchmark.rows", "");
+        workloads.removeIf(workload -> !workload.title().contains(only));
         var table = new Table("updates a second", COLUMNS);
         turns.measure(workloads, WriteComparison::trials, table);
         table.print();
     }
 
-    private static Map<String, List<Till>> tills(Servers servers, Postgres database) throws Exception {
-        var redis = servers.redis();
-        var concord = servers.concord();
+    private record Products(Machine machine, Postgres database, Servers.Secured concord, Cluster redis) {
+        /** Returns tills with one eviction, and with tables and caches of their own. The round trip delays all their servers. */
+        List<Till> tills(String name, Duration roundTrip) throws IOException, SQLException {
+            boolean isNear = roundTrip.isZero();
+            var url = isNear ? database.url() : database.delayedUrl(roundTrip);
+            var members = isNear ? concord : concord.delayed(machine, roundTrip);
+            var server = isNear ? redis : redis.delayed(machine, roundTrip);
+            var pools = List.of(pool(url, 1), pool(url, 1));
+            List<Supplier<@Nullable CacheManager>> managers = List.of(
+                    () -> null,
+                    () -> CacheManagers.concordLocal(members, name + "."),
+                    () -> CacheManagers.redis(server, name + "."));
+            var tills = new ArrayList<Till>();
+            for (var manager : managers) {
+                var schema = name + tills.size();
+                Till.createTable(database, schema);
+                tills.add(new SpringTills(pools, schema, manager).till(false, false));
+            }
+            return tills;
+        }
+    }
+
+    private static Map<String, List<Till>> tills(Servers.Secured concord, Cluster redis, Postgres database)
+            throws Exception {
         var pools = List.of(pool(database), pool(database));
         for (var schema : List.of("plain", "concord", "redis", "jpa_plain", "jpa_entities", "jpa_queries")) {
             Till.createTable(database, schema);
@@ -69,9 +119,13 @@ public final class WriteComparison {
     }
 
     static DataSource pool(Postgres database) {
+        return pool(database.url(), CALLERS_MAX / 2);
+    }
+
+    private static DataSource pool(String url, int connections) {
         var pool = new HikariDataSource();
-        pool.setJdbcUrl(database.url());
-        pool.setMaximumPoolSize(CALLERS_MAX / 2);
+        pool.setJdbcUrl(url);
+        pool.setMaximumPoolSize(connections);
         return pool;
     }
 
@@ -103,6 +157,21 @@ public final class WriteComparison {
         void call(int caller) {
             long book = ThreadLocalRandom.current().nextLong(Till.BOOKS / CALLERS_MAX) * CALLERS_MAX + caller;
             till.sell(caller % 2, book);
+        }
+
+        @Override
+        long callForOneTurn(Turns turns) throws InterruptedException, ExecutionException {
+            if (workload.pause().isZero()) {
+                return super.callForOneTurn(turns);
+            }
+            var paused = new AtomicLong();
+            long nanos = callWhile(turns, turns.length().toNanos(), () -> {
+                long began = System.nanoTime();
+                LockSupport.parkNanos(workload.pause().toNanos());
+                paused.addAndGet(System.nanoTime() - began);
+                return true;
+            });
+            return nanos - paused.get();
         }
 
         @Override
