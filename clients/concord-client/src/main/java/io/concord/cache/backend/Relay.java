@@ -13,7 +13,10 @@ public interface Relay {
     /** For more keys of a cache in one notice, the other instances drop all. */
     int KEYS_MAX = 4_096;
 
-    /** Tells the leader the changes that follow a commit, until {@link #atomically} ends the announcement. */
+    /**
+     * Tells the leader the changes that follow a commit, until {@link #atomically} ends the announcement. If the leader is far and
+     * all changes are certain, the other instances confirm them meanwhile, so that no notice has to follow the commit.
+     */
     Announcement announce(List<PlannedEviction> changes);
 
     /** Like {@link #announce}, but the announcement has arrived only when no instance has or stores these entries. */

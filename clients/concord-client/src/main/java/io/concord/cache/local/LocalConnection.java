@@ -93,7 +93,7 @@ public final class LocalConnection implements Stamps.LocalValues, AutoCloseable 
         });
         this.catchUp = new CatchUp(subscriber, timer);
         this.outbox = new Outbox(subscriber, catchUp, timer);
-        this.notifier = new Notifier(subscriber, outbox, timer);
+        this.notifier = new Notifier(subscriber, outbox, timer, safeguards);
         this.upgradeCheckNanos = new AtomicLong(connection.nanoTime() + UPGRADE_CHECK_NANOS);
         connection.onNewCluster(() -> subscriber.restart(subscriber.state(), true, false));
     }

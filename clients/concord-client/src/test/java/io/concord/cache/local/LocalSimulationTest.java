@@ -142,7 +142,13 @@ class LocalSimulationTest {
                 new SimulatedApplication(world, setup == Setup.LEVEL_4 ? FormatLevel.FOURTH : FormatLevel.FIFTH);
         application.loadsByHand = setup == Setup.BY_HAND;
         application.blocks = setup != Setup.BY_HAND && seed % 2 == 0;
-        var readers = Stream.generate(() -> application.new Instance(Values.LOCAL, safeguards))
+        var ofReaders = EnumSet.copyOf(safeguards);
+        if (seed / Setup.values().length % 2 == 1) {
+            // A schedule is too short to prove that the leader is far.
+            ofReaders.remove(SubscriberSafeguard.NEAR_WRITERS_NOTIFY);
+            application.blocks = false;
+        }
+        var readers = Stream.generate(() -> application.new Instance(Values.LOCAL, ofReaders))
                 .limit((setup == Setup.FLEET ? 14L : 1L) + world.random.nextInt(3))
                 .toList();
         var shared = application.new Instance(Values.SHARED, safeguards);

@@ -25,6 +25,7 @@ final class SimulatedLeader {
     private final SimulatedMembers members;
     private final NoticeBoard board;
     private final Set<Long> numbersOfEnds = new HashSet<>();
+    private final Set<Notice> announced = new HashSet<>();
     private Subscriptions view;
     private long alarmMillis;
 
@@ -110,12 +111,13 @@ final class SimulatedLeader {
                 world.now,
                 0));
         members.announcements += request.awaits() ? 0 : request.notices().size();
-        var posted = board.post(request, SimulatedMembers.AUTHOR, world.now, SimulatedMembers.WAIT_MILLIS + 900)
+        var posted = board.post(
+                        withBugs(request), SimulatedMembers.AUTHOR, world.now, SimulatedMembers.WAIT_MILLIS + 900)
                 .orElseThrow();
         if (world.has(Bug.END_BEFORE_COMMIT)) {
-            var announced = request.notices().stream().map(Notice::announcement).toList();
+            var numbers = request.notices().stream().map(Notice::announcement).toList();
             board.post(
-                    new Notify(request.listen(), request.term(), List.of(), announced, false),
+                    new Notify(request.listen(), request.term(), List.of(), numbers, false),
                     SimulatedMembers.AUTHOR,
                     world.now,
                     0);
@@ -128,6 +130,18 @@ final class SimulatedLeader {
                 ended.run();
             }
         });
+    }
+
+    private Notify withBugs(Notify real) {
+        var notices = real.notices().stream()
+                .map(notice -> world.has(Bug.GUARD_WITHOUT_KEYS) && !real.awaits()
+                        ? new Notice(notice.announcement(), List.of(), notice.evicted())
+                        : notice)
+                .toList();
+        boolean isCopy = !notices.isEmpty()
+                && notices.stream().allMatch(notice -> notice.announcement() != Notice.PLAIN && !announced.add(notice));
+        boolean awaits = real.awaits() && !(isCopy && world.has(Bug.GUARD_CONFIRMS_BLOCK));
+        return new Notify(real.listen(), real.term(), notices, real.ends(), awaits);
     }
 
     private long number() {

@@ -215,19 +215,11 @@ public final class NoticeBoard {
             return Optional.empty();
         }
         var all = new ArrayList<Notice.Part>();
+        long awaited = 0;
         for (var notice : request.notices()) {
-            var parts = new ArrayList<>(notice.evicted());
-            parts.removeIf(part -> !led.isOpen(part.namespace()));
-            changed.add(writer, parts);
-            changed.add(writer, notice.onCrash());
-            if (all.addAll(parts)) {
-                journal.add(writer, parts);
-            }
-            if (notice.announcement() != Notice.PLAIN) {
-                announcements.add(writer, notice, journal.number(), nowMillis);
-            }
+            awaited = Math.max(awaited, record(writer, notice, all, nowMillis));
         }
-        var posted = readers.post(writer, all, journal.number(), nowMillis);
+        var posted = readers.post(writer, all, awaited, nowMillis);
         var held = new HeldRequest(nowMillis + waitMillis);
         if (request.awaits()) {
             readers.hold(posted, held);
@@ -235,6 +227,24 @@ public final class NoticeBoard {
             held.met().resume();
         }
         return Optional.of(held);
+    }
+
+    /**
+     * Adds the parts of a notice that concern open caches to {@code all}, and returns the number that their subscribers must confirm.
+     * A second copy of a block keeps the number of the first one, because a new number would cost each subscriber another poll.
+     */
+    private long record(Writer writer, Notice notice, List<Notice.Part> all, long nowMillis) {
+        var parts = new ArrayList<>(notice.evicted());
+        parts.removeIf(part -> !led.isOpen(part.namespace()));
+        changed.add(writer, parts);
+        changed.add(writer, notice.onCrash());
+        all.addAll(parts);
+        var ofFirstCopy = announcements.numberOfBlock(writer, notice).filter(first -> !returned.containsKey(writer));
+        long number = ofFirstCopy.orElseGet(() -> parts.isEmpty() ? journal.number() : journal.add(writer, parts));
+        if (notice.announcement() != Notice.PLAIN) {
+            announcements.add(writer, notice, number, nowMillis);
+        }
+        return number;
     }
 
     private Posted relay(@Nullable Writer writer, List<Notice.Part> parts, long nowMillis) {

@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -94,6 +95,13 @@ final class OpenAnnouncements {
         own.open.put(notice.announcement(), added);
         block(added);
         size += sizeOf(notice);
+    }
+
+    /** Returns the number under which this announcement already keeps instances from storing keys. */
+    Optional<Long> numberOfBlock(Writer writer, Notice notice) {
+        return Optional.ofNullable(blocking.get(new Id(writer, notice.announcement())))
+                .filter(first -> first.notice().equals(notice))
+                .map(Open::number);
     }
 
     private void block(Open one) {

@@ -103,7 +103,7 @@ final class Readers {
         for (var audience : audiences.values()) {
             concerned.ensureCapacity(audience.size());
             for (var reader : audience) {
-                if (reader.posted < number && !reader.client.equals(writer)) {
+                if (reader.confirmed < number && !reader.client.equals(writer)) {
                     concerned.add(reader);
                     post(reader, number, isPaced, nowMillis);
                 }
@@ -113,6 +113,9 @@ final class Readers {
     }
 
     private void post(Reader reader, long number, boolean isPaced, long nowMillis) {
+        if (reader.posted >= number) {
+            return;
+        }
         boolean awaitsRound = reader.due < reader.posted;
         reader.posted = number;
         if (!isPaced) {

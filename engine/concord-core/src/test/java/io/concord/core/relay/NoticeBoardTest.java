@@ -117,6 +117,20 @@ class NoticeBoardTest {
     }
 
     @Test
+    void a_copy_of_a_block_waits_for_the_confirmation_of_the_first_one() {
+        var block = new Notice(1, OF_TEA, List.of());
+        writer.post(block);
+        reader.read();
+
+        var copy = writer.post(block);
+        assertThat(isMet(copy)).isFalse();
+
+        assertThat(reader.read().caches()).isEmpty();
+        assertThat(isMet(copy)).isTrue();
+        assertThat(isMet(writer.post(block))).isTrue();
+    }
+
+    @Test
     void another_term_or_another_caller_confirms_nothing() {
         var posted = writer.post(EVICTION);
 

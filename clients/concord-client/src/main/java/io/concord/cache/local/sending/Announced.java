@@ -46,6 +46,7 @@ public final class Announced implements Relay.Announcement {
     private CompletableFuture<Long> arrived = last;
     private long sentNanos;
     private boolean hasEnded;
+    private boolean endsAtOnce;
 
     /** @param awaits whether the leader answers only after the other instances have confirmed the announcement */
     Announced(long number, NoticeKeys keys, NoticeKeys onCrash, boolean awaits, Outbox outbox) {
@@ -78,6 +79,22 @@ public final class Announced implements Relay.Announcement {
         return pending.confirmed;
     }
 
+    /**
+     * Sends a copy that the leader answers at once. Both requests have the keys, so either may overtake the other. The writer is calm,
+     * so no next request would carry the end soon.
+     */
+    Relay.Announcement sendGuard() {
+        var copy = new PendingNotice(notice, caches, false);
+        synchronized (this) {
+            var confirmed = last;
+            last = copy.confirmed.exceptionally(failure -> Outbox.REFUSED).thenCompose(term -> confirmed);
+            endsAtOnce = true;
+        }
+        outbox.admit(copy);
+        outbox.send(copy);
+        return copy::arrived;
+    }
+
     /** Completes when the leader of a term, or a later one, has the announcement. */
     CompletableFuture<Long> repeat(long term, long nowNanos) {
         return whenAnswered()
@@ -104,29 +121,34 @@ public final class Announced implements Relay.Announcement {
         return arrived;
     }
 
-    /**
-     * Completes when the end is ready. It must not overtake the announcement.
-     *
-     * @param carrier the notice that takes the end to the leader; null if there is none
-     */
-    CompletableFuture<?> end(@Nullable PendingNotice carrier) {
+    /** Stops repeating the announcement. Completes when no request has it any more, so that its end cannot overtake it. */
+    synchronized CompletableFuture<?> stop() {
         cancelExpiry.run();
-        long expiry;
-        synchronized (this) {
-            hasEnded = true;
-            expiry = sentNanos + 2 * OPEN_NANOS_MAX;
-        }
-        var carried = CompletableFuture.completedFuture(Outbox.REFUSED);
-        if (carrier != null) {
-            carrier.ends.add(notice.announcement());
-            carried = carrier.confirmed.exceptionally(failure -> Outbox.REFUSED);
-        }
-        var answered = whenAnswered();
-        carried.thenAcceptBoth(answered, (term, announced) -> {
+        hasEnded = true;
+        return whenAnswered();
+    }
+
+    /** Sends the end with a notice, or alone if that notice fails. Call it after {@link #stop} has completed. */
+    void endWith(PendingNotice carrier) {
+        carrier.ends.add(notice.announcement());
+        carrier.confirmed.exceptionally(failure -> Outbox.REFUSED).thenAccept(term -> {
             if (term == Outbox.REFUSED) {
-                outbox.end(notice.announcement(), expiry);
+                end();
             }
         });
-        return answered;
+    }
+
+    /** Sends the end without a notice. Call it after {@link #stop} has completed. */
+    void end() {
+        long expiry;
+        boolean atOnce;
+        synchronized (this) {
+            expiry = sentNanos + 2 * OPEN_NANOS_MAX;
+            atOnce = endsAtOnce;
+        }
+        outbox.end(notice.announcement(), expiry);
+        if (atOnce) {
+            outbox.sendEnds();
+        }
     }
 }

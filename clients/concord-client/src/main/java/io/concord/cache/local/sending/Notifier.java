@@ -3,9 +3,11 @@ package io.concord.cache.local.sending;
 import io.concord.cache.backend.Relay;
 import io.concord.cache.backend.Relay.Announcement;
 import io.concord.cache.backend.Relay.PlannedEviction;
+import io.concord.cache.backend.Stages;
 import io.concord.cache.local.subscription.Subscriber;
 import io.concord.cache.local.values.CacheCursor.Mode;
 import io.concord.cache.local.values.LeasedValues;
+import io.concord.cache.local.values.SubscriberSafeguard;
 import io.concord.core.operation.Notice;
 import io.concord.jcache.api.DropReason;
 import io.concord.transport.runtime.Timer;
@@ -28,6 +30,7 @@ public final class Notifier implements Relay {
     private final Subscriber subscriber;
     private final Outbox outbox;
     private final Timer timer;
+    private final Set<SubscriberSafeguard> safeguards;
     private final SharedAnnouncement shared;
     private final CommitPace blockedCommits = new CommitPace();
     private final AtomicLong numbers = new AtomicLong();
@@ -37,7 +40,8 @@ public final class Notifier implements Relay {
     @SuppressWarnings("ThreadLocalUsage")
     private final ThreadLocal<@Nullable List<OwnChange>> collecting = new ThreadLocal<>();
 
-    public Notifier(Subscriber subscriber, Outbox outbox, Timer timer) {
+    public Notifier(Subscriber subscriber, Outbox outbox, Timer timer, Set<SubscriberSafeguard> safeguards) {
+        this.safeguards = safeguards;
         this.subscriber = subscriber;
         this.outbox = outbox;
         this.timer = timer;
@@ -89,7 +93,8 @@ public final class Notifier implements Relay {
         changes.forEach(change -> keys.add(change.cache, change.names, change.check.digest()));
         var ended = new ArrayList<Announced>();
         for (var one : announcements) {
-            if (one instanceof Announced announced && open.remove(announced)) {
+            var own = one instanceof GuardedBlock guarded ? guarded.block() : one;
+            if (own instanceof Announced announced && open.remove(announced)) {
                 ended.add(announced);
                 keys.addAll(announced.keys);
             }
@@ -97,18 +102,15 @@ public final class Notifier implements Relay {
         applyHere(changes, keys, ended);
         changes.forEach(OwnChange::applied);
 
-        CompletionStage<Boolean> sent;
-        if (!changes.isEmpty() && needsNotice(changes, keys, ended)) {
-            sent = notice(changes, keys, ended);
+        CompletionStage<Boolean> sent = DONE;
+        if (changes.isEmpty()) {
+            ended.forEach(one -> one.stop().thenRun(one::end));
         } else {
-            ended.forEach(one -> one.end(null));
-            sent = changes.isEmpty()
-                    ? DONE
-                    : CompletableFuture.completedFuture(
-                            complete(changes, ended.get(0).term(), null));
+            sent = notice(changes, keys, ended);
         }
         for (var one : announcements) {
-            if (one instanceof SharedAnnouncement.Commit commit) {
+            var guard = one instanceof GuardedBlock guarded ? guarded.guard() : one;
+            if (guard instanceof SharedAnnouncement.Commit commit) {
                 sent.thenRun(commit::release);
             }
         }
@@ -144,20 +146,28 @@ public final class Notifier implements Relay {
             return true;
         }
         var block = ended.get(0);
-        return !block.isOpenIn(subscriber.leasedTerm(keys.caches()), subscriber.connection.nanoTime())
+        boolean isOpen = block.isOpenIn(subscriber.leasedTerm(keys.caches()), subscriber.connection.nanoTime());
+        return (!isOpen && safeguards.contains(SubscriberSafeguard.NOTICE_AFTER_LOST_BLOCK))
                 || !block.keys.containsAll(keys)
                 || changes.stream().anyMatch(change -> change.check.isStrict());
     }
 
-    /** The ends travel with the notice, so that the next load of any instance is stored. */
+    /**
+     * Sends a notice after the answers to the announcements, unless a block replaces it. Its timeout starts now, so the timeouts do not
+     * add up. The ends travel with the notice, so that the next load of any instance is stored.
+     */
     private CompletionStage<Boolean> notice(List<OwnChange> changes, NoticeKeys keys, List<Announced> ended) {
         var pending = new PendingNotice(new Notice(Notice.PLAIN, keys.parts(), List.of()), keys.caches(), true);
         outbox.admit(pending);
-        CompletableFuture<?> endsAreReady = DONE;
-        for (var one : ended) {
-            endsAreReady = CompletableFuture.allOf(endsAreReady, one.end(pending));
-        }
-        endsAreReady.thenRun(() -> outbox.send(pending));
+        Stages.all(ended, Announced::stop).thenRun(() -> {
+            if (needsNotice(changes, keys, ended)) {
+                ended.forEach(one -> one.endWith(pending));
+                outbox.send(pending);
+            } else {
+                ended.get(0).end();
+                pending.confirmed.complete(ended.get(0).term());
+            }
+        });
         return pending.arrived().handle((term, failure) -> complete(changes, term, failure));
     }
 
@@ -176,12 +186,32 @@ public final class Notifier implements Relay {
         return isWhole;
     }
 
+    /**
+     * No caller waits for the end of a block, so a load that another instance begins right after the call is not stored. That price is
+     * worth paying only if the leader is far.
+     */
     @Override
     public Announcement announce(List<PlannedEviction> changes) {
         var caches = new ArrayList<LeasedValues>(changes.size());
         changes.forEach(change -> caches.add(((NoticeSource) change.store()).values()));
         var commit = shared.useIfBusy(caches);
-        return commit != null ? commit : begin(changes, false);
+        boolean isNear = !outbox.distance.isFar() && safeguards.contains(SubscriberSafeguard.NEAR_WRITERS_NOTIFY);
+        if (isNear || !changes.stream().allMatch(PlannedEviction::isCertain)) {
+            return commit != null ? commit : begin(changes, false);
+        }
+        var block = beginBlock(changes, true);
+        return new GuardedBlock(block, commit != null ? commit : block.sendGuard());
+    }
+
+    /**
+     * A block that the other instances confirm while the database commits. The commit waits only for the guard, with which the leader
+     * evicts the keys if this instance dies. So a dead instance delays no row lock.
+     */
+    private record GuardedBlock(Announced block, Announcement guard) implements Announcement {
+        @Override
+        public CompletionStage<?> arrived() {
+            return guard.arrived();
+        }
     }
 
     /** See {@link Notice#isShared}. */
@@ -196,9 +226,13 @@ public final class Notifier implements Relay {
 
     @Override
     public Announcement blockForCommit(List<PlannedEviction> changes) {
+        return beginBlock(changes, blockedCommits.noteCommit(subscriber.connection.nanoTime()));
+    }
+
+    private Announced beginBlock(List<PlannedEviction> changes, boolean replacesNotice) {
         var state = subscriber.state();
         var block = begin(changes, true);
-        block.replacesNoticeIn = blockedCommits.noteCommit(subscriber.connection.nanoTime()) ? state : null;
+        block.replacesNoticeIn = replacesNotice ? state : null;
         return block;
     }
 

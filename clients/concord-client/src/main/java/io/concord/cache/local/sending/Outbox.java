@@ -66,13 +66,12 @@ public final class Outbox {
 
         @Nullable Request last;
 
-        long lastNanos;
         /** Whether the last answer took longer than notices gather. Gathering would then only make them miss a round. */
         boolean isSlow;
 
         boolean isFree(long nowNanos) {
             return last == null
-                    || nowNanos - lastNanos >= GATHER_NANOS * (underWay.size() - (isSlow ? UNGATHERED_MAX : 0));
+                    || nowNanos - last.sentNanos() >= GATHER_NANOS * (underWay.size() - (isSlow ? UNGATHERED_MAX : 0));
         }
     }
 
@@ -84,9 +83,12 @@ public final class Outbox {
     private record Request(
             Lane lane,
             long term,
+            long sentNanos,
             List<PendingNotice> pendingNotices,
             Map<Long, Long> ends,
             CompletableFuture<Outcome> answer) {}
+
+    final LeaderDistance distance = new LeaderDistance();
 
     private final Subscriber subscriber;
     private final CatchUp catchUp;
@@ -204,6 +206,14 @@ public final class Outbox {
         end(Map.of(announcement, expiryNanos), GATHER_NANOS);
     }
 
+    /** Sends the waiting ends without a notice to carry them. */
+    void sendEnds() {
+        synchronized (this) {
+            endsDueNanos = subscriber.connection.nanoTime();
+        }
+        sendNext();
+    }
+
     private synchronized void end(Map<Long, Long> more, long waitNanos) {
         long now = subscriber.connection.nanoTime();
         endsDueNanos = ends.isEmpty() ? now + waitNanos : endsDueNanos;
@@ -255,11 +265,10 @@ public final class Outbox {
                 each.remove();
             }
         }
-        var request = new Request(lane, term, pendingNotices, ends, new CompletableFuture<>());
+        var request = new Request(lane, term, nowNanos, pendingNotices, ends, new CompletableFuture<>());
         ends = new LinkedHashMap<>();
         lane.underWay.add(request);
         lane.last = request;
-        lane.lastNanos = nowNanos;
         return request;
     }
 
@@ -300,12 +309,17 @@ public final class Outbox {
                 ? new RefusedException(
                         failed.code(), "the eviction was refused: " + failed.code() + ": " + failed.detail())
                 : null;
+        long tookNanos = subscriber.connection.nanoTime() - request.sentNanos();
+        if (isConfirmed) {
+            // The confirmation by the other instances is a second round trip.
+            distance.noteRoundTrip(request.term(), request.lane() == awaiting ? tookNanos / 2 : tookNanos);
+        }
         synchronized (this) {
             var lane = request.lane();
             lane.underWay.removeIf(other -> other == request);
             if (lane.last == request) {
                 lane.last = null;
-                lane.isSlow = subscriber.connection.nanoTime() - lane.lastNanos > GATHER_NANOS;
+                lane.isSlow = tookNanos > GATHER_NANOS;
             }
             if (!isConfirmed && !request.ends().isEmpty()) {
                 end(request.ends(), END_RETRY_NANOS);

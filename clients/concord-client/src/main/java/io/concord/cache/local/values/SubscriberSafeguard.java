@@ -11,5 +11,9 @@ public enum SubscriberSafeguard {
     /** An answer that was overtaken does not replace the announcements. */
     ONLY_NEWER_ANSWERS,
     /** An invalidation that arrives after this instance's put removes that value, even if it has an older stamp. */
-    LATE_ANSWERS_DROP_PUTS
+    LATE_ANSWERS_DROP_PUTS,
+    /** A block replaces the notice after a commit only while the writer has a lease from the leader that has the block. */
+    NOTICE_AFTER_LOST_BLOCK,
+    /** A writer near the leader waits for a notice after its commit, so that the other instances store their next load. */
+    NEAR_WRITERS_NOTIFY
 }
