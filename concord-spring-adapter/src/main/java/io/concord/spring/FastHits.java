@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import org.springframework.cache.CacheManager;
 import org.springframework.cache.interceptor.CacheInterceptor;
 import org.springframework.cache.interceptor.CacheableOperation;
 import org.springframework.cache.interceptor.SimpleCacheResolver;
@@ -23,7 +22,7 @@ import org.springframework.core.log.LogAccessor;
  * qualifies only if Spring would run no code of the application for a hit.
  */
 record FastHits(
-        CacheManager manager,
+        SimpleCacheResolver resolver,
         String cacheName,
         Function<@Nullable Object[], @Nullable Object> keys,
         boolean isOptional) {
@@ -43,8 +42,7 @@ record FastHits(
                 && !method.mayHaveDecorator()) {
             var name = load.getCacheNames().iterator().next();
             return Optional.ofNullable(keys(load.getKey(), spring, method.specific))
-                    .map(keys -> new FastHits(
-                            resolver.getCacheManager(), name, keys, called.getReturnType() == Optional.class));
+                    .map(keys -> new FastHits(resolver, name, keys, called.getReturnType() == Optional.class));
         }
         return Optional.empty();
     }
@@ -93,7 +91,7 @@ record FastHits(
     /** Returns the stored form of the value; null if the call must go through Spring's interceptor. */
     @Nullable Object find(@Nullable Object[] arguments) {
         if (MethodCall.current() != null
-                || !(manager.getCache(cacheName) instanceof ConcordSpringCache cache)
+                || !(resolver.getCacheManager().getCache(cacheName) instanceof ConcordSpringCache cache)
                 || !cache.hasPlainHits
                 || FollowedLoads.current() != null
                 || SPRING_LOG.isTraceEnabled()) {

@@ -9,10 +9,12 @@ import io.concord.cache.local.SimulatedApplication.Instance;
 import io.concord.cache.local.SimulatedApplication.Row;
 import io.concord.cache.local.values.SubscriberSafeguard;
 import io.concord.core.format.FormatLevel;
+import io.concord.jcache.SimulatedManagers;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.Values;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Properties;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -122,7 +124,7 @@ class FarWriterSimulationTest {
     @ParameterizedTest
     @CsvSource({"true, 1", "false, 2"})
     void only_the_notice_of_a_near_writer_lets_the_very_next_load_stay(boolean notifies, long loads) {
-        var stage = new Stage(notifies ? Bug.NONE : NEAR_WRITERS_NOTIFY, false);
+        var stage = new Stage(notifies ? Bug.NONE : NEAR_WRITERS_NOTIFY, false, new Properties());
         stage.reads = false;
         var transaction = stage.begin(false, 0);
         stage.await(transaction.announce());
@@ -137,6 +139,25 @@ class FarWriterSimulationTest {
         assertThat(stage.row.loads - before).isEqualTo(loads);
     }
 
+    @ParameterizedTest
+    @CsvSource({"false, 0", "true, 1"})
+    void a_cache_that_is_not_evictable_keeps_the_very_next_put(String isEvictable, long loads) {
+        var settings = new Properties();
+        settings.setProperty("concord.client.caches.prices.evictable", isEvictable);
+        var stage = new Stage(Bug.NONE, true, settings);
+        stage.reads = false;
+        var transaction = stage.begin(false, 0);
+        stage.await(transaction.announce());
+        stage.await(stage.writer.commit(stage.row, transaction));
+        long before = stage.row.loads;
+
+        stage.await(stage.reader.change(stage.row, Change.PUT));
+        stage.reader.call(stage.row);
+        stage.world.run(200);
+
+        assertThat(stage.row.loads - before).isEqualTo(loads);
+    }
+
     /** A writer and a reader of one row, each one round trip from the leader. The reader calls all the time. */
     static final class Stage {
         private final World world;
@@ -147,14 +168,15 @@ class FarWriterSimulationTest {
         private boolean reads = true;
 
         Stage(Enum<?> broken) {
-            this(broken, true);
+            this(broken, true, new Properties());
         }
 
-        Stage(Enum<?> broken, boolean knowsDistance) {
+        Stage(Enum<?> broken, boolean knowsDistance, Properties settings) {
             var safeguards = EnumSet.allOf(SubscriberSafeguard.class);
             safeguards.removeIf(broken::equals);
             this.world = new World(1, broken instanceof Bug planted ? planted : Bug.NONE);
             this.application = new SimulatedApplication(world, FormatLevel.SIXTH);
+            application.managers = new SimulatedManagers(settings);
             this.writer = application.new Instance(Values.LOCAL, safeguards);
             this.reader = application.new Instance(Values.LOCAL, safeguards);
             this.row = application.rows.get(0);

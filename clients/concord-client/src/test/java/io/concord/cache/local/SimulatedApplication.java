@@ -87,6 +87,9 @@ final class SimulatedApplication {
     /** Whether transactions block their keys before the commit, as those of Hibernate do. */
     boolean blocks;
 
+    /** Creates the managers of the next instances. */
+    SimulatedManagers managers = MANAGERS;
+
     private record Load(long stamp, CompletableFuture<Object> value) {}
 
     private record Policy(Values values) implements ResultPolicy {
@@ -133,7 +136,7 @@ final class SimulatedApplication {
         Instance(Values values, Set<SubscriberSafeguard> safeguards) {
             this.values = values;
             this.manager =
-                    MANAGERS.create(connection, connection, new LocalConnection(connection, connection, safeguards));
+                    managers.create(connection, connection, new LocalConnection(connection, connection, safeguards));
             manager.configureCaches(cache -> cache.resultModeByDefault(Optional.of(values), Optional.empty()));
         }
 

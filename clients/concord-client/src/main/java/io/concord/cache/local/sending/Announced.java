@@ -80,8 +80,8 @@ public final class Announced implements Relay.Announcement {
     }
 
     /**
-     * Sends a copy that the leader answers at once. Both requests have the keys, so either may overtake the other. The writer is calm,
-     * so no next request would carry the end soon.
+     * Sends a copy that the leader answers at once. Both requests have the keys, so either may overtake the other. The end then
+     * leaves at once, because a writer without a shared announcement may send no next request soon.
      */
     Relay.Announcement sendGuard() {
         var copy = new PendingNotice(notice, caches, false);

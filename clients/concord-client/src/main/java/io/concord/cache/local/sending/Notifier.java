@@ -186,17 +186,12 @@ public final class Notifier implements Relay {
         return isWhole;
     }
 
-    /**
-     * No caller waits for the end of a block, so a load that another instance begins right after the call is not stored. That price is
-     * worth paying only if the leader is far.
-     */
     @Override
     public Announcement announce(List<PlannedEviction> changes) {
         var caches = new ArrayList<LeasedValues>(changes.size());
         changes.forEach(change -> caches.add(((NoticeSource) change.store()).values()));
         var commit = shared.useIfBusy(caches);
-        boolean isNear = !outbox.distance.isFar() && safeguards.contains(SubscriberSafeguard.NEAR_WRITERS_NOTIFY);
-        if (isNear || !changes.stream().allMatch(PlannedEviction::isCertain)) {
+        if (!isWorthABlock(changes)) {
             return commit != null ? commit : begin(changes, false);
         }
         var block = beginBlock(changes, true);
@@ -204,8 +199,19 @@ public final class Notifier implements Relay {
     }
 
     /**
+     * No caller waits for the end of a block, so another instance does not store a load or put that directly follows the call. That
+     * price is worth paying only if the leader is far, and the caches may lose values.
+     */
+    private boolean isWorthABlock(List<PlannedEviction> changes) {
+        return (outbox.distance.isFar() || !safeguards.contains(SubscriberSafeguard.NEAR_WRITERS_NOTIFY))
+                && changes.stream()
+                        .allMatch(change -> change.isCertain()
+                                && ((NoticeSource) change.store()).retention().evictsInDoubt());
+    }
+
+    /**
      * A block that the other instances confirm while the database commits. The commit waits only for the guard, with which the leader
-     * evicts the keys if this instance dies. So a dead instance delays no row lock.
+     * evicts the keys if this instance dies. So a dead subscriber delays no row lock.
      */
     private record GuardedBlock(Announced block, Announcement guard) implements Announcement {
         @Override
