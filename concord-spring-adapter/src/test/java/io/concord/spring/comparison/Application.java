@@ -7,14 +7,21 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.annotation.CachingConfigurer;
 import org.springframework.cache.annotation.EnableCaching;
+import org.springframework.cache.interceptor.CacheInterceptor;
+import org.springframework.cache.interceptor.CacheOperationSource;
 import org.springframework.cache.interceptor.CacheResolver;
 import org.springframework.cache.interceptor.SimpleCacheResolver;
+import org.springframework.cache.transaction.TransactionAwareCacheManagerProxy;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Primary;
 import org.springframework.scheduling.annotation.EnableAsync;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
 import org.springframework.transaction.jta.JtaTransactionManager;
@@ -27,6 +34,10 @@ final class Application implements AutoCloseable {
     final ExecutorService otherCaller = thread("caller");
     final ExecutorService driver = thread("driver");
 
+    /** Whether every second call of an overloaded method uses the overload. */
+    boolean usesOverloads;
+
+    private final AtomicInteger calls = new AtomicInteger();
     private final ExecutorService async = thread("async");
     private final List<AnnotationConfigApplicationContext> instances = new ArrayList<>();
     private final Class<?> bean;
@@ -44,15 +55,37 @@ final class Application implements AutoCloseable {
     @EnableCaching(order = 3)
     static class TransactionAroundCache {}
 
+    /** The code that an application has added to Spring's caching. */
+    enum Addition {
+        NONE,
+        DECORATOR,
+        INTERCEPTOR
+    }
+
+    static class OwnInterceptor {
+        @Bean
+        @Primary
+        CacheInterceptor subclass(
+                CacheOperationSource operations, CacheManager manager, ObjectProvider<OwnResolver> resolver) {
+            var own = new CacheInterceptor() {
+                private static final long serialVersionUID = 1;
+            };
+            own.setCacheOperationSource(operations);
+            own.setCacheManager(manager);
+            resolver.ifAvailable(known -> own.setCacheResolver(known.cacheResolver()));
+            return own;
+        }
+    }
+
     private record OwnResolver(CacheResolver cacheResolver) implements CachingConfigurer {}
 
     /** Starts an instance for each cache manager, or one without a cache. Two instances differ in the order of their advices. */
     Application(Class<?> bean, List<? extends CacheManager> managers) {
-        this(bean, managers, true);
+        this(bean, managers, true, Addition.NONE);
     }
 
     /** @param hasFastHits if false, a resolver of the application sends every hit through Spring's interceptor */
-    Application(Class<?> bean, List<? extends CacheManager> managers, boolean hasFastHits) {
+    Application(Class<?> bean, List<? extends CacheManager> managers, boolean hasFastHits, Addition addition) {
         this.bean = bean;
         for (int i = 0; i < Math.max(1, managers.size()); i++) {
             var context = new AnnotationConfigApplicationContext();
@@ -61,8 +94,14 @@ final class Application implements AutoCloseable {
                 CacheManager manager = managers.get(i);
                 context.register(i == 0 ? CacheAroundTransaction.class : TransactionAroundCache.class);
                 context.registerBean(CacheManager.class, () -> manager);
+                var used = addition == Addition.DECORATOR ? new TransactionAwareCacheManagerProxy(manager) : manager;
+                if (addition == Addition.DECORATOR) {
+                    context.registerBean("decorator", CacheManager.class, () -> used, own -> own.setPrimary(true));
+                } else if (addition == Addition.INTERCEPTOR) {
+                    context.register(OwnInterceptor.class);
+                }
                 if (!hasFastHits) {
-                    context.registerBean(OwnResolver.class, () -> new OwnResolver(new SimpleCacheResolver(manager) {}));
+                    context.registerBean(OwnResolver.class, () -> new OwnResolver(new SimpleCacheResolver(used) {}));
                 }
             }
             context.registerBean("shop", bean);
@@ -78,8 +117,13 @@ final class Application implements AutoCloseable {
     }
 
     @Nullable Object invoke(int instance, Program.Call call, Object key, Callable<?> body) throws ReflectiveOperationException {
-        return bean.getMethod(call.method().toString(), Object.class, Callable.class, boolean.class)
-                .invoke(instances.get(instance % instances.size()).getBean("shop"), key, body, call.refreshes());
+        var shop = instances.get(instance % instances.size()).getBean("shop");
+        var name = call.method().toString();
+        if (usesOverloads && call.method().isOverloaded() && calls.incrementAndGet() % 2 == 0) {
+            return bean.getMethod(name, Callable.class, Object.class).invoke(shop, body, key);
+        }
+        return bean.getMethod(name, Object.class, Callable.class, boolean.class)
+                .invoke(shop, key, body, call.refreshes());
     }
 
     @Override

@@ -21,7 +21,6 @@ import javax.cache.management.CacheStatisticsMXBean;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -127,17 +126,21 @@ class ComparisonTest {
         verdicts.forEach(verdict -> assertThat(verdict.results()).as(summary).isEqualTo(verdict.idealResults()));
     }
 
-    @Test
-    void fast_hits_change_no_result_load_or_statistic() throws Exception {
-        assertThat(observe(true)).as("with -Drandom.seed=%d", SEED).containsExactlyElementsOf(observe(false));
+    @ParameterizedTest
+    @EnumSource
+    void fast_hits_change_no_result_load_or_statistic(Application.Addition addition) throws Exception {
+        assertThat(observe(true, addition))
+                .as("with -Drandom.seed=%d", SEED)
+                .containsExactlyElementsOf(observe(false, addition));
     }
 
     /** Uses one instance, because the loads of several depend on the timing of their messages. */
-    private static List<String> observe(boolean hasFastHits) throws Exception {
+    private static List<String> observe(boolean hasFastHits, Application.Addition addition) throws Exception {
         var manager = LoadJudge.recommended();
         var observed = new ArrayList<String>();
         var random = new Random(SEED);
-        try (var application = new Application(bean, List.of(manager), hasFastHits)) {
+        try (var application = new Application(bean, List.of(manager), hasFastHits, addition)) {
+            application.usesOverloads = true;
             LoadJudge.opened(manager);
             var statistics = Objects.requireNonNull(manager.getConcordCache("prices"))
                     .getNativeCache()

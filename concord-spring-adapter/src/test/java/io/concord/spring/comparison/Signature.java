@@ -36,12 +36,12 @@ record Signature(Returns returns, Caching caching, Advice advice) {
         }
     }
 
-    /** In the annotations, ONE and BOTH stand for the caches and the key. */
+    /** In the annotations, ONE and BOTH stand for the caches and the key. The default cache is that of ONE. */
     enum Caching {
         READ("@Cacheable(ONE)"),
         READ_SYNC("@Cacheable(ONE, sync = true)"),
         READ_TWO("@Cacheable(BOTH)"),
-        READ_UNLESS("@Cacheable(ONE, unless = \"#result == null\")"),
+        READ_UNLESS("@Cacheable(key = \"#p0\", unless = \"#result == null\")"),
         READ_OR_REFRESH("@Cacheable(ONE, condition = \"!#p2\") @CachePut(ONE, condition = \"#p2\")"),
         READ_AND_REFRESH("@Cacheable(ONE, unless = \"#result == 'none'\") @CachePut(ONE, condition = \"#p2\")"),
         PUT("@CachePut(BOTH)"),
@@ -95,9 +95,20 @@ record Signature(Returns returns, Caching caching, Advice advice) {
         return returns + "_" + caching + "_" + advice;
     }
 
+    /** Returns whether the bean also has a method of this name whose second parameter is the key. */
+    boolean isOverloaded() {
+        return caching == Caching.READ;
+    }
+
     private String source() {
-        return "%s %s public %s %s(Object key, java.util.concurrent.Callable<?> body, boolean refreshes) throws Exception { return (%3$s) body.call(); }%n"
-                .formatted(caching.source, advice.source, returns.source, this);
+        var method =
+                "%s %s public %s %s(Object key, java.util.concurrent.Callable<?> body, boolean refreshes) throws Exception { return (%3$s) body.call(); }%n"
+                        .formatted(caching.source, advice.source, returns.source, this);
+        var overload = method.replace("#p0", "#p1")
+                .replace(
+                        "Object key, java.util.concurrent.Callable<?> body, boolean refreshes",
+                        "java.util.concurrent.Callable<?> body, Object key");
+        return isOverloaded() ? method + overload : method;
     }
 
     /** Compiles and loads the class of the bean. It inherits its methods from a generic class. */
@@ -106,6 +117,7 @@ record Signature(Returns returns, Caching caching, Advice advice) {
                 package %s;
                 import org.springframework.cache.annotation.*;
                 class Shop extends Methods<Object> {}
+                @CacheConfig(cacheNames = "prices")
                 public class Methods<T> { %s }
                 """.formatted(
                         Signature.class.getPackageName(),
