@@ -129,6 +129,18 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <dependency>
+      <groupId>io.concord</groupId>
+      <artifactId>concord-quarkus-deployment</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <!-- Only so that the extensions are built first: QuarkusCacheIT uses their jars. -->
     <dependency>
       <groupId>io.concord</groupId>

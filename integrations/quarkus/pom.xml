@@ -52,26 +52,20 @@
             </execution>
           </executions>
         </plugin>
-        <!-- Writes the version into the descriptors of the extensions. -->
         <plugin>
-          <artifactId>maven-resources-plugin</artifactId>
+          <groupId>io.quarkus</groupId>
+          <artifactId>quarkus-extension-maven-plugin</artifactId>
+          <version>${quarkus.version}</version>
+          <configuration>
+            <requiresQuarkusCore>[3.33,3.38)</requiresQuarkusCore>
+            <!-- The check needs the deployment module, which is built later. The tests build real applications instead. -->
+            <skipExtensionValidation>true</skipExtensionValidation>
+          </configuration>
           <executions>
             <execution>
-              <id>descriptors</id>
-              <phase>process-resources</phase>
               <goals>
-                <goal>copy-resources</goal>
+                <goal>extension-descriptor</goal>
               </goals>
-              <configuration>
-                <outputDirectory>${project.build.outputDirectory}/META-INF</outputDirectory>
-                <propertiesEncoding>UTF-8</propertiesEncoding>
-                <resources>
-                  <resource>
-                    <directory>src/main/descriptors</directory>
-                    <filtering>true</filtering>
-                  </resource>
-                </resources>
-              </configuration>
             </execution>
           </executions>
         </plugin>

@@ -39,4 +39,18 @@
       </exclusions>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>io.quarkus</groupId>
+        <artifactId>quarkus-extension-maven-plugin</artifactId>
+        <configuration>
+          <dependencyCondition>
+            <artifact>io.quarkus:quarkus-hibernate-orm</artifact>
+          </dependencyCondition>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
 </project>

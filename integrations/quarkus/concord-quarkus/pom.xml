@@ -39,4 +39,18 @@
       <optional>true</optional>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>io.quarkus</groupId>
+        <artifactId>quarkus-extension-maven-plugin</artifactId>
+        <configuration>
+          <conditionalDependencies>
+            <artifact>io.concord:concord-quarkus-hibernate:${project.version}</artifact>
+          </conditionalDependencies>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -1,11 +1,14 @@
 package shop;
 
 import archive.OldBook;
+import io.concord.jcache.api.ConcordCache;
+import io.concord.quarkus.runtime.Caches;
 import io.quarkus.cache.Cache;
 import io.quarkus.cache.CacheName;
 import io.quarkus.cache.CaffeineCache;
 import io.quarkus.hibernate.orm.PersistenceUnit;
 import io.quarkus.narayana.jta.QuarkusTransaction;
+import io.quarkus.qute.Engine;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Inject;
 import jakarta.transaction.Synchronization;
@@ -33,6 +36,12 @@ public class Api {
 
     @Inject
     Catalog catalog;
+
+    @Inject
+    SpringPrices spring;
+
+    @Inject
+    Engine templates;
 
     @Inject
     Tenant tenant;
@@ -103,6 +112,10 @@ public class Api {
                     case "statements" ->
                         sessions.getStatistics().getPrepareStatementCount()
                                 + archived.getStatistics().getPrepareStatementCount();
+                    case "spring" -> spring.of(id);
+                    case "section" -> templates.parse("{#cache key=id}{v}{/cache}").data("id", id).data("v", v).render();
+                    case "idle" ->
+                        Caches.ofApplication().manager().getCache(v).unwrap(ConcordCache.class).effectiveSettings().get("time-to-idle");
                     case "rate" -> hitsInOneSecond();
                     default -> throw new NotFoundException(step);
                 };
@@ -149,6 +162,13 @@ public class Api {
                     write.run();
                     registry.registerInterposedSynchronization(new Halt(registry));
                 });
+            case "uncached" -> write.run();
+            case "interrupted" -> {
+                prices.around(id, Thread.currentThread()::interrupt);
+                return "interrupted " + Thread.interrupted();
+            }
+            case "spring-put" -> spring.put(id);
+            case "spring-drop" -> spring.drop(id);
             case "pair" -> prices.dropPair(id, new String[] {v});
             case "all" -> prices.dropAll();
             case "cart" -> put.run();
@@ -183,6 +203,7 @@ public class Api {
                                         Uni.createFrom().<String>nothing(),
                                         Uni.createFrom().item("second"))
                                 .iterator());
+            case "drop-on-worker" -> prices.dropOnWorker(id).replaceWith("done");
             case "drop" -> prices.dropAsync(id).replaceWith("done");
             default -> throw new NotFoundException(step);
         };

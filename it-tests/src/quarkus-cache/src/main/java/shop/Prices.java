@@ -5,6 +5,7 @@ import io.quarkus.cache.CacheInvalidateAll;
 import io.quarkus.cache.CacheKey;
 import io.quarkus.cache.CacheResult;
 import io.smallrye.mutiny.Uni;
+import io.smallrye.mutiny.infrastructure.Infrastructure;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
@@ -112,6 +113,11 @@ public class Prices {
     @CacheInvalidate(cacheName = "async")
     public Uni<Void> dropAsync(String id) {
         return Uni.createFrom().voidItem();
+    }
+
+    @CacheInvalidate(cacheName = "async")
+    public Uni<Void> dropOnWorker(String id) {
+        return Uni.createFrom().voidItem().runSubscriptionOn(Infrastructure.getDefaultWorkerPool());
     }
 
     /** The build warns of this method. */

@@ -2,13 +2,19 @@ package shop;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quarkus.test.QuarkusDevModeTest;
 import java.io.IOException;
 import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.WebSocket;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -31,6 +37,39 @@ class LiveReloadTest {
             assertEquals(greeting(), greeting());
             await().untilAsserted(() -> assertEquals(
                     List.of(), threads.stream().filter(Thread::isAlive).toList()));
+        }
+    }
+
+    @Test
+    void the_dev_ui_lists_and_clears_the_caches() throws Exception {
+        var first = greeting();
+
+        var listed = askDevUi("getAll", "{}");
+        askDevUi("clear", "{\"name\":\"greetings\"}");
+
+        assertTrue(listed.replaceAll("\\s", "").contains("\"name\":\"greetings\",\"size\":1"), listed);
+        assertNotEquals(first, greeting());
+    }
+
+    private static String askDevUi(String method, String parameters) throws Exception {
+        var answer = new CompletableFuture<String>();
+        var address = "ws://localhost:" + System.getProperty("quarkus.http.port") + "/q/dev-ui/json-rpc-ws";
+        var socket = HttpClient.newHttpClient()
+                .newWebSocketBuilder()
+                .buildAsync(URI.create(address), new WebSocket.Listener() {
+                    @Override
+                    public CompletionStage<?> onText(WebSocket from, CharSequence text, boolean isLast) {
+                        answer.complete(text.toString());
+                        return null;
+                    }
+                })
+                .join();
+        try {
+            socket.sendText(
+                    "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"quarkus-cache_%s\",\"params\":%s}".formatted(method, parameters), true);
+            return answer.get(1, TimeUnit.MINUTES);
+        } finally {
+            socket.abort();
         }
     }
 

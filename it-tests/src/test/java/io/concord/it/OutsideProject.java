@@ -93,7 +93,8 @@ record OutsideProject(Path home, Path repository) {
         Files.writeString(place(artifact, "pom"), Files.readString(pom).replace("${revision}", VERSION));
     }
 
-    private Path place(String artifact, String extension) throws IOException {
+    /** Returns the file of one of Concord's artifacts in the repository. */
+    Path place(String artifact, String extension) throws IOException {
         return Files.createDirectories(
                         repository.resolve("io/concord").resolve(artifact).resolve(VERSION))
                 .resolve(artifact + "-" + VERSION + "." + extension);

@@ -235,6 +235,40 @@ abstract class QuarkusContract {
     }
 
     @Test
+    void the_caller_of_an_evicting_uni_continues_on_the_worker_that_has_ended_it() {
+        assertThat(call(writer, "uni/drop-on-worker?v=bob")).isEqualTo("done bob/worker");
+    }
+
+    @Test
+    void an_evicting_method_may_set_the_interrupt_flag() {
+        assertThat(call(writer, "write/interrupted")).isEqualTo("interrupted true");
+    }
+
+    @Test
+    void qute_caches_its_sections() {
+        call(reader, "read/section?v=first");
+
+        assertThat(call(reader, "read/section?v=second")).isEqualTo("first");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"spring-put", "spring-drop"})
+    void the_annotations_of_spring_act_in_all_instances(String change) {
+        var first = call(reader, "read/spring");
+        assertThat(call(reader, "read/spring")).isEqualTo(first);
+
+        call(writer, "write/" + change);
+
+        assertThat(call(reader, "read/spring")).isNotEqualTo(first);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"shop.Book, 100s", "archive.archive.OldBook, 1h", "default-update-timestamps-region, never"})
+    void a_region_has_the_idle_time_that_quarkus_would_give_it(String region, String time) {
+        assertThat(call(reader, "read/idle?v=" + region)).contains(time);
+    }
+
+    @Test
     void the_callers_of_a_uni_share_one_load_and_keep_their_contexts() {
         var steps =
                 IntStream.range(0, 30).mapToObj(tenant -> "uni/get?v=" + tenant).toList();
@@ -305,7 +339,9 @@ abstract class QuarkusContract {
 
     @Test
     void the_build_names_a_method_whose_end_is_unknown() {
-        assertThat(buildLog).contains("@CacheInvalidate of shop.Prices.dropUnseen acts when the method returns");
+        assertThat(buildLog)
+                .contains("@CacheInvalidate of shop.Prices.dropUnseen acts when the method returns")
+                .doesNotContain("is not tested with");
     }
 
     /** The request for the arrivals needs the only event loop. */

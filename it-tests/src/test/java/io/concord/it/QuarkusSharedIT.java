@@ -2,6 +2,7 @@ package io.concord.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -20,5 +21,14 @@ class QuarkusSharedIT extends QuarkusContract {
         writer.get("write/cart-if?id=other");
 
         assertThat(call(reader, "read/cart")).isEqualTo("new");
+    }
+
+    @Test
+    @Order(Order.DEFAULT + 2)
+    void in_an_outage_an_entity_that_no_cache_holds_can_be_written() {
+        var outage = shops.store.makeUnavailable();
+        try (outage) {
+            assertThat(call(writer, "write/uncached")).isEqualTo("done");
+        }
     }
 }

@@ -506,6 +506,11 @@ final class CacheFacade implements EngineCache {
     }
 
     @Override
+    public CompletionStage<?> putResult(Object key, Object result, long stamp) {
+        return putting(key, result, slot -> rules().putResult(slot, result, stamp));
+    }
+
+    @Override
     public CompletionStage<@Nullable Object> putIfAbsent(Object key, Object value, long stamp) {
         if (state().availability.rollsBack() && policy().isOffline()) {
             return CompletableFuture.failedFuture(Availability.notSent());

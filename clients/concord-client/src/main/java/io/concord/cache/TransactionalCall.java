@@ -272,6 +272,36 @@ public record TransactionalCall(
         return submit(put);
     }
 
+    /** See {@link io.concord.cache.adapter.EngineCache#putResult}. A local put already waits for the commit, and keeps the object itself. */
+    CompletionStage<?> putResult(EntrySlot slot, Object result, long stamp) {
+        var transaction = call.transaction();
+        if (cache.store.isLocal()) {
+            // The put of a suspended transaction would act before the commit.
+            return transaction != null && Suspensions.include(transaction)
+                    ? evict(slot)
+                    : put(slot, result, Set.of(), stamp);
+        }
+        if (transaction == null || hasFailed(transaction) || !cache.store.allowsDelay()) {
+            return evict(slot);
+        }
+        Held held;
+        try {
+            held = slot.holdResult(result, allTags(slot, result, Set.of()));
+        } catch (RuntimeException e) {
+            cache.notStored(e);
+            return evict(slot);
+        }
+        long ofOwnChange = transaction.isolates() ? 0 : ChangeSet.stampOfOwnChange(transaction, cache, slot.scope());
+        var put = CacheChange.putting(cache, slot.scope(), held, Math.max(stamp, ofOwnChange));
+        if (transaction.defers() && !retention().evictionsActAtOnce() && !Suspensions.include(transaction)) {
+            return submit(put);
+        }
+        put.isSent = true;
+        put.isPrivate = transaction.isolates();
+        record(transaction, put);
+        return cache.changeOrPostpone(slot.scope(), put::evict);
+    }
+
     private Retention retention() {
         return cache.store.retention();
     }

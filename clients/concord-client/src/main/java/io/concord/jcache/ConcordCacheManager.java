@@ -187,6 +187,20 @@ final class ConcordCacheManager implements EngineManager, ConcordCaches, Embedde
         return create(environment.sources(name).createdByFramework(SettingLayer.ofFramework(settings)), configuration);
     }
 
+    @Override
+    public synchronized Cache<Object, Object> openLocalRegion(
+            String name, Map<String, String> settings, Map<String, String> localDefaults) {
+        Cache<Object, Object> known = getCache(name);
+        return known != null
+                ? known
+                : create(
+                        environment
+                                .sources(name)
+                                .ofLocalRegion(
+                                        SettingLayer.ofFramework(settings), SettingLayer.ofFramework(localDefaults)),
+                        new MutableConfiguration<>());
+    }
+
     // Justification: a cache of a builder has no types.
     @SuppressWarnings("unchecked")
     @Override

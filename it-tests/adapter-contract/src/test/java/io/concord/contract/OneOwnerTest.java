@@ -61,6 +61,12 @@ class OneOwnerTest {
                 .should()
                 .accessTargetWhere(methodOfCache("stampAt", "refreshStamp"))
                 .check(CODE);
+        noClasses()
+                .that()
+                .resideInAPackage("io.concord.quarkus..")
+                .should()
+                .accessTargetWhere(methodOfCache("stamp", "evictAtEnd"))
+                .check(CODE);
     }
 
     @Test

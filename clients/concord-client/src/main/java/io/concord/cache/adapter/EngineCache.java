@@ -99,6 +99,14 @@ public interface EngineCache extends CachedResults {
      */
     void returned(Object key, @Nullable Object result, long stamp);
 
+    /**
+     * Evicts a key, and stores the result of the evicting method when the call's transaction has committed. A shared result counts as a
+     * load. It is serialized after the commit, which can change an entity's version.
+     *
+     * @param stamp the result is not stored if the key has another change after it
+     */
+    CompletionStage<?> putResult(Object key, Object result, long stamp);
+
     @Override
     default CompletionStage<@Nullable Object> putIfAbsent(Object key, Object value) {
         return putIfAbsent(key, value, Long.MAX_VALUE);

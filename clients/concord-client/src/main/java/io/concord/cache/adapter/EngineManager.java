@@ -36,6 +36,14 @@ public interface EngineManager extends DirectCache.Source {
             String name, Configuration<Object, Object> configuration, Map<String, String> settings);
 
     /**
+     * Opens a region of Hibernate for a framework whose regions are local, whatever the type of its other caches. So a {@code preset=shared}
+     * for all caches does not apply to it. A setting that names the region still does.
+     *
+     * @param localDefaults apply only to local values, where a time to idle costs no request
+     */
+    Cache<Object, Object> openLocalRegion(String name, Map<String, String> settings, Map<String, String> localDefaults);
+
+    /**
      * Opens a local cache with the settings of the application's builder. They override all defaults, and yield to the properties that
      * name the cache. A cache that a framework has opened loses its local values. After a further builder, the next view has values
      * of its own, and the earlier views keep theirs.

@@ -59,6 +59,11 @@ public class ForwardingCache implements EngineCache {
     }
 
     @Override
+    public CompletionStage<?> putResult(Object key, Object result, long stamp) {
+        return engine != null ? engine.putResult(key, result, stamp) : target.evict(key);
+    }
+
+    @Override
     public boolean putAfterMissIsLoad() {
         return engine != null && engine.putAfterMissIsLoad();
     }

@@ -186,6 +186,11 @@ public final class PendingPut {
         return started;
     }
 
+    /** Like {@link #start}, for the put {@linkplain #ofMethod of a method} that has no annotation for puts. */
+    CompletionStage<?> startAsResult(EngineCache cache, Object key, Object result) {
+        return cache.putResult(key, result, stampIn(cache));
+    }
+
     /**
      * Ends a put whose value its adapter cannot store. A change removes the old value. The caller gets the reason only with {@code preset=shared}.
      *

@@ -101,6 +101,19 @@ public class PlainDirectCache extends FailurePolicy implements DirectCache, Repo
         return results.get(key, () -> requireNonNull(LoadingThreads.during(loader::get)));
     }
 
+    /** Reads without a loader. If the thread must not block, a value counts as absent while only the cluster can tell. */
+    public @Nullable Object getIfPresent(Object key, boolean mayBlock) {
+        var hit = calls.find(key);
+        return hit != null
+                ? hit
+                : calls.get(
+                        key,
+                        mayBlock,
+                        () -> mayBlock
+                                ? results.get(key)
+                                : results.getAsync(key).toCompletableFuture().getNow(null));
+    }
+
     @Override
     public void change(Function<EngineCache, CompletionStage<?>> changes) {
         await(startChange(this, changes));
@@ -112,6 +125,11 @@ public class PlainDirectCache extends FailurePolicy implements DirectCache, Repo
      */
     public CompletionStage<?> changeAsync(CallContext call, Function<EngineCache, CompletionStage<?>> changes) {
         return awaited(startChange(call, changes), false);
+    }
+
+    CompletionStage<?> changeAsync(
+            @Nullable CacheTransaction transaction, Function<EngineCache, CompletionStage<?>> changes) {
+        return changeAsync(new CallContext.Fixed(this, transaction), changes);
     }
 
     private CompletionStage<?> startChange(CallContext call, Function<EngineCache, CompletionStage<?>> changes) {

@@ -212,6 +212,11 @@ public interface Backend extends Relay.Store {
             return read().thenApply(ignored -> new ReadResult(null, LoadOwner.UNDECIDED));
         }
 
+        /** Like {@link #hold}, for a value that is stored as a load, in the state that it has then. */
+        default Held holdResult(Object result, Set<String> tags) {
+            return hold(result, tags);
+        }
+
         /** Reads the entry, and claims its load if it is missing. */
         CompletionStage<ReadResult> claim(long loader, int millis);
 

@@ -112,6 +112,17 @@ public record CacheSources(
                 : own;
     }
 
+    /** See {@link io.concord.cache.adapter.EngineManager#openLocalRegion}. */
+    public CacheSources ofLocalRegion(SettingLayer settings, SettingLayer localDefaults) {
+        boolean isSharedForAll = layer(ALL_CACHES).get(PRESET).equals(Optional.of(SHARED));
+        var own = createdByFramework(settings.with(PRESET, Optional.of(LOCAL).filter(local -> isSharedForAll)));
+        boolean isLocal = own.chosen(VALUES)
+                .or(() -> own.ofPreset(VALUES))
+                .filter(place -> place.value().equals(LOCAL))
+                .isPresent();
+        return isLocal && !isIrreplaceable() ? own.with(FRAMEWORK, localDefaults::with) : own;
+    }
+
     /** Omits the old cache's settings that could lose data which only the cache has. Caffeine's size is meant for the heap of one instance. */
     CacheSources forValues(boolean areLocal) {
         boolean isState = hadLocalValues()

@@ -269,6 +269,11 @@ public record SharedSlot(
     }
 
     @Override
+    public Held holdResult(Object result, Set<String> tags) {
+        return new SharedResult(this, result, hold(result, tags));
+    }
+
+    @Override
     public CompletionStage<Boolean> remove() {
         return cluster.remove(key, name);
     }

@@ -13,14 +13,18 @@ import io.quarkus.arc.deployment.AnnotationsTransformerBuildItem;
 import io.quarkus.arc.deployment.ExcludedTypeBuildItem;
 import io.quarkus.arc.deployment.SyntheticBeanBuildItem;
 import io.quarkus.arc.deployment.SyntheticBeansRuntimeInitBuildItem;
+import io.quarkus.bootstrap.classloading.QuarkusClassLoader;
 import io.quarkus.cache.CacheInvalidate;
 import io.quarkus.cache.CacheInvalidateAll;
 import io.quarkus.cache.deployment.CacheManagerInfoBuildItem;
+import io.quarkus.cache.deployment.spi.AdditionalCacheNameBuildItem;
+import io.quarkus.cache.runtime.CacheBuildConfig;
 import io.quarkus.cache.runtime.CacheInvalidateAllInterceptor;
 import io.quarkus.cache.runtime.CacheInvalidateInterceptor;
 import io.quarkus.cache.runtime.CacheResultInterceptor;
 import io.quarkus.deployment.Capabilities;
 import io.quarkus.deployment.Capability;
+import io.quarkus.deployment.annotations.BuildProducer;
 import io.quarkus.deployment.annotations.BuildStep;
 import io.quarkus.deployment.annotations.BuildSteps;
 import io.quarkus.deployment.annotations.Consume;
@@ -43,6 +47,8 @@ import org.jboss.jandex.DotName;
 /** Adds the cache type, its beans and its interceptors. */
 @BuildSteps(onlyIf = IsChosen.class)
 class ConcordProcessor {
+    private static final String QUTE = "io.quarkus.qute.runtime.cache.";
+
     static final List<Class<? extends Annotation>> EVICTIONS = List.of(
             CacheInvalidate.class, CacheInvalidate.List.class, CacheInvalidateAll.class, CacheInvalidateAll.List.class);
 
@@ -68,6 +74,22 @@ class ConcordProcessor {
                         CacheInvalidateAllInterceptor.class)
                 .map(type -> new ExcludedTypeBuildItem(type.getName()))
                 .toList();
+    }
+
+    /** Qute takes each type but Caffeine for a remote cache, and refuses it. */
+    @BuildStep
+    void cachedSections(
+            CacheBuildConfig caches,
+            BuildProducer<ExcludedTypeBuildItem> excluded,
+            BuildProducer<AdditionalBeanBuildItem> beans,
+            BuildProducer<AdditionalCacheNameBuildItem> names) {
+        if (QuarkusClassLoader.isClassPresentAtRuntime("io.quarkus.qute.runtime.EngineProducer")
+                && caches.type().equals(ConcordRecorder.TYPE)) {
+            excluded.produce(
+                    new ExcludedTypeBuildItem(QuarkusVersion.require(QUTE + "UnsupportedRemoteCacheConfigurator")));
+            beans.produce(new AdditionalBeanBuildItem(QuarkusVersion.require(QUTE + "CacheConfigurator")));
+            names.produce(new AdditionalCacheNameBuildItem(Caches.QUTE_CACHE));
+        }
     }
 
     /** Runs last, so that it also sees the annotations that other extensions add. */

@@ -2,6 +2,8 @@ package io.concord.quarkus.runtime;
 
 import io.concord.cache.adapter.EngineCache;
 import io.concord.cache.adapter.EngineManager;
+import io.concord.cache.adapter.EvictingCall;
+import io.concord.spi.Failures;
 import io.quarkus.cache.Cache;
 import io.quarkus.cache.CacheException;
 import io.quarkus.cache.CacheInvalidate;
@@ -69,7 +71,20 @@ public class CachedMethods extends CacheInterceptor {
     private record Reading(
             CacheResult annotation, Cache cache, @Nullable EngineCache view) {}
 
-    private record Evicted(Cache cache, Optional<Object> key) {}
+    private record Evicted(Cache cache, Optional<Object> key) {
+        CompletableFuture<?> start(EvictingCall changes, @Nullable Evicted replaced) {
+            if (!(cache instanceof QuarkusCache concord)) {
+                return key.map(cache::invalidate)
+                        .orElseGet(cache::invalidateAll)
+                        .subscribeAsCompletionStage();
+            }
+            var plain = key.map(Keys::toEngine).orElse(null);
+            return (plain != null && equals(replaced)
+                            ? changes.evictBeforeResult(concord.direct, plain)
+                            : changes.evict(concord.direct, plain))
+                    .toCompletableFuture();
+        }
+    }
 
     private final class CachedMethod {
         private final List<CacheInvalidateAll> clears;
@@ -144,8 +159,12 @@ public class CachedMethods extends CacheInterceptor {
         }
 
         private @Nullable Object result(Uni<Object> value) {
-            return isAsync()
-                    ? createAsyncResult(value, returnType)
+            if (isAsync()) {
+                return createAsyncResult(value, returnType);
+            }
+            // Mutiny's own wait throws on an event loop, but also if the method has set the interrupt flag.
+            return Infrastructure.canCallerThreadBeBlocked()
+                    ? Failures.join(value.subscribeAsCompletionStage())
                     : value.await().indefinitely();
         }
 
@@ -191,41 +210,51 @@ public class CachedMethods extends CacheInterceptor {
             }
         }
 
-        /** A cancellation does not reach the method, because its write could still succeed after the last eviction. */
+        /**
+         * The caller continues on the thread on which the method ends. A cancellation does not reach the method, because its write could still
+         * succeed after the last eviction.
+         */
         private Uni<Object> evictAround(InvocationContext call) {
-            return Uni.createFrom().context(context -> {
-                var subscriber = new Subscriber();
+            return Uni.createFrom().emitter(caller -> {
                 var evicted = new ArrayList<Evicted>();
                 clears.forEach(all -> evicted.add(new Evicted(cache(all.cacheName()), Optional.empty())));
-                for (var one : evictions) {
-                    var cache = cache(one.cacheName());
-                    evicted.add(new Evicted(cache, Optional.of(key(call, cache, one.keyGenerator()))));
-                }
+                evictions.forEach(one -> evicted.add(entry(call, cache(one.cacheName()), one.keyGenerator())));
+                var read = reading == null
+                        ? null
+                        : entry(call, reading.cache(), reading.annotation().keyGenerator());
                 var changes = new EvictingCall(thread.transaction(), isAsync());
-                var before = evicted.stream()
-                        .map(each -> changes.evict(each.cache(), each.key()))
-                        .toArray(CompletableFuture<?>[]::new);
-                return subscriber.emit(changes.during(() -> subscriber
+                var before =
+                        evicted.stream().map(each -> each.start(changes, read)).toArray(CompletableFuture<?>[]::new);
+                changes.during(() -> new Subscriber()
                         .afterWrite(CompletableFuture.allOf(before))
-                        .chain(() -> body(call, changes, evicted))
-                        .eventually(changes::end)
-                        .subscribeAsCompletionStage(context)));
+                        .chain(() -> body(call, changes, evicted, read))
+                        .eventually(() -> new Subscriber().afterWrite(changes.end()))
+                        .subscribe()
+                        .with(caller.context(), caller::complete, caller::fail));
             });
         }
 
+        private Evicted entry(InvocationContext call, Cache cache, Class<? extends CacheKeyGenerator> generator) {
+            return new Evicted(cache, Optional.of(key(call, cache, generator)));
+        }
+
         /** Quarkus has no annotation for a put, so applications evict and read the same key. A concurrent load must not skip such a method. */
-        private Uni<Object> body(InvocationContext call, EvictingCall changes, List<Evicted> evicted) {
-            var from = reading;
-            if (from == null) {
+        private Uni<Object> body(
+                InvocationContext call, EvictingCall changes, List<Evicted> evicted, @Nullable Evicted read) {
+            if (read == null) {
                 return asUni(() -> proceed(call));
             }
-            var key = key(call, from.cache(), from.annotation().keyGenerator());
-            boolean isPut = evicted.stream()
-                    .anyMatch(each -> each.cache().equals(from.cache())
-                            && each.key().orElse(key).equals(key));
-            return isPut && from.cache() instanceof QuarkusCache concord
-                    ? changes.put(concord, key, asUni(() -> proceed(call)))
-                    : asUni(() -> read(from, key, call));
+            var key = read.key().orElseThrow();
+            if (!(read.cache() instanceof QuarkusCache concord)
+                    || !(evicted.contains(read) || evicted.contains(new Evicted(concord, Optional.empty())))) {
+                return asUni(() -> read(Objects.requireNonNull(reading), key, call));
+            }
+            var store = changes.awaitResult(concord.direct, Keys.toEngine(key));
+            return asUni(() -> proceed(call))
+                    .emitOn(new Subscriber()::resume)
+                    .onItemOrFailure()
+                    .call((result, failure) -> new Subscriber()
+                            .afterWrite(store.apply(failure == null ? QuarkusCache.toEngine(result) : null)));
         }
     }
 

@@ -11,22 +11,27 @@ import io.quarkus.cache.CacheManager;
 import io.quarkus.cache.runtime.CacheConfig;
 import io.quarkus.cache.runtime.CacheConfig.CaffeineConfig.CaffeineCacheConfig;
 import io.quarkus.cache.runtime.CacheManagerImpl;
+import io.quarkus.cache.runtime.caffeine.CaffeineCacheInfo;
+import io.quarkus.cache.runtime.caffeine.CaffeineCacheInfoBuilder;
 import io.smallrye.config.SmallRyeConfig;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
 import org.eclipse.microprofile.config.ConfigProvider;
 
 /** The application's connection to the cluster, and its open caches. */
 public final class Caches implements AutoCloseable {
+    /** The sections of Qute's templates cannot be serialized. */
+    public static final String QUTE_CACHE = "qute-cache";
+
     private static final String PRESET = "concord.client.preset";
 
     private final SmallRyeConfig config = ConfigProvider.getConfig().unwrap(SmallRyeConfig.class);
@@ -66,7 +71,8 @@ public final class Caches implements AutoCloseable {
     }
 
     CacheManager open(Set<String> names) {
-        var caches = names.stream().collect(Collectors.toMap(name -> name, this::open));
+        var caches = CaffeineCacheInfoBuilder.build(names, config.getConfigMapping(CacheConfig.class)).stream()
+                .collect(Collectors.toMap(info -> info.name, this::open));
         // A transaction that began before its cache was ready could not fill it.
         Stages.all(open, cache -> cache.engine.whenReadyOrLate().handle((ready, failure) -> true))
                 .toCompletableFuture()
@@ -75,20 +81,17 @@ public final class Caches implements AutoCloseable {
         return new CacheManagerImpl(caches);
     }
 
-    private Cache open(String name) {
-        var settings = new HashMap<String, String>();
-        setting(name, own -> own.maximumSize().stream().boxed().findAny())
-                .ifPresent(size -> settings.put("max-entries", size.toString()));
-        setting(name, CaffeineCacheConfig::expireAfterWrite)
-                .ifPresent(time -> settings.put("time-to-live", text(time)));
-        setting(name, CaffeineCacheConfig::expireAfterAccess)
-                .ifPresent(time -> settings.put("time-to-idle", text(time)));
+    private Cache open(CaffeineCacheInfo info) {
+        var settings = new HashMap<String, String>(info.name.equals(QUTE_CACHE) ? Map.of("preset", "local") : Map.of());
+        Optional.ofNullable(info.maximumSize).ifPresent(size -> settings.put("max-entries", size.toString()));
+        Optional.ofNullable(info.expireAfterWrite).ifPresent(time -> settings.put("time-to-live", text(time)));
+        Optional.ofNullable(info.expireAfterAccess).ifPresent(time -> settings.put("time-to-idle", text(time)));
         if (settings.remove("max-entries", "0")) {
             settings.put("time-to-live", text(Duration.ZERO));
         }
         var cache = new QuarkusCache(
                 manager,
-                name,
+                info,
                 settings,
                 Arc.container().instance(CallContexts.class).get());
         open.add(cache);
@@ -100,15 +103,13 @@ public final class Caches implements AutoCloseable {
         return Math.max(1, time.toMillis()) + "ms";
     }
 
-    private <T> Optional<T> setting(String name, Function<CaffeineCacheConfig, Optional<T>> setting) {
+    /** Unlike Caffeine's meters, these are on by default. */
+    boolean hasMeters(String name) {
         var caffeine = config.getConfigMapping(CacheConfig.class).caffeine();
         return Optional.ofNullable(caffeine.cachesConfig().get(name))
-                .flatMap(setting)
-                .or(() -> setting.apply(caffeine.defaultConfig()));
-    }
-
-    boolean hasMeters(String name) {
-        return setting(name, CaffeineCacheConfig::metricsEnabled).orElse(true);
+                .flatMap(CaffeineCacheConfig::metricsEnabled)
+                .or(caffeine.defaultConfig()::metricsEnabled)
+                .orElse(true);
     }
 
     @Override

@@ -1,21 +1,20 @@
 package io.concord.quarkus.runtime;
 
+import io.concord.cache.adapter.AsyncChanges;
 import io.concord.cache.adapter.EngineCache;
 import io.concord.cache.adapter.EngineManager;
 import io.concord.cache.adapter.FailurePolicy.Options;
 import io.concord.cache.adapter.LoadingThreads;
-import io.concord.cache.adapter.PendingPut;
 import io.concord.cache.adapter.PlainDirectCache;
-import io.concord.jcache.api.CacheTransaction;
-import io.concord.jcache.api.CacheTransaction.Outcome;
 import io.concord.jcache.api.CallContext;
 import io.concord.jcache.api.ConcordCache;
 import io.concord.jcache.api.ConcordCaches;
 import io.concord.jcache.api.Eviction;
+import io.concord.jcache.api.NearCacheStatistics;
 import io.concord.jcache.codec.NullValues;
 import io.concord.jcache.codec.NullValues.Null;
-import io.quarkus.cache.CaffeineCache;
-import io.quarkus.cache.runtime.AbstractCache;
+import io.quarkus.cache.runtime.caffeine.CaffeineCacheImpl;
+import io.quarkus.cache.runtime.caffeine.CaffeineCacheInfo;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.infrastructure.Infrastructure;
@@ -26,7 +25,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -34,25 +32,42 @@ import java.util.stream.Collectors;
 import javax.cache.configuration.MutableConfiguration;
 import org.jspecify.annotations.Nullable;
 
-/** One cache of Quarkus on Concord's engine. No method blocks an event loop. Thread-safe. */
-public final class QuarkusCache extends AbstractCache implements CaffeineCache {
+/**
+ * One cache of Quarkus on Concord's engine. No method blocks an event loop. Thread-safe. The Dev UI and some applications cast a cache
+ * to the superclass, whose own map stays empty.
+ */
+public final class QuarkusCache extends CaffeineCacheImpl {
     /** Applications configure the logger by this name. */
     private static final Options OPTIONS = Options.usual(QuarkusCache.class.getName() + "$1", null);
 
     final ConcordCache<Object, Object> entries;
     final PlainDirectCache direct;
     final EngineCache engine;
+    private final AsyncChanges changes;
 
     /** Opens a cache with settings of the client, such as {@code max-entries}. The context answers for the calling thread. */
     // Justification: unwrap takes a raw class.
     @SuppressWarnings("unchecked")
-    public QuarkusCache(ConcordCaches manager, String name, Map<String, String> settings, CallContext thread) {
+    public QuarkusCache(
+            ConcordCaches manager, CaffeineCacheInfo info, Map<String, String> settings, CallContext thread) {
+        super(info, false);
         this.entries = EngineManager.of(manager)
-                .createCache(name, new MutableConfiguration<>(), settings)
+                .createCache(info.name, new MutableConfiguration<>(), settings)
                 .unwrap(ConcordCache.class);
         entries.useForResults(Eviction.UNSET, true);
         this.direct = new PlainDirectCache(entries, EngineManager.outageOf(manager), OPTIONS, thread);
         this.engine = direct.engine();
+        this.changes = new AsyncChanges(direct);
+    }
+
+    public QuarkusCache(ConcordCaches manager, String name, Map<String, String> settings, CallContext thread) {
+        this(manager, named(name), settings, thread);
+    }
+
+    private static CaffeineCacheInfo named(String name) {
+        var info = new CaffeineCacheInfo();
+        info.name = name;
+        return info;
     }
 
     static Object toEngine(@Nullable Object value) {
@@ -65,9 +80,10 @@ public final class QuarkusCache extends AbstractCache implements CaffeineCache {
         return NullValues.isOne(value) ? null : (V) value;
     }
 
+    /** Counts the values in this instance, because the Dev UI asks on an event loop. */
     @Override
-    public String getName() {
-        return entries.getName();
+    public long getSize() {
+        return entries.unwrap(NearCacheStatistics.class).localEntries();
     }
 
     /** Reads on a thread that may block. */
@@ -109,18 +125,12 @@ public final class QuarkusCache extends AbstractCache implements CaffeineCache {
     @Override
     public Uni<Void> invalidate(Object key) {
         var plain = Keys.toEngine(key);
-        return changing(view -> {
-            direct.calls().evicting(plain);
-            return view.evict(plain);
-        });
+        return changing(() -> changes.evict(plain));
     }
 
     @Override
     public Uni<Void> invalidateAll() {
-        return changing(view -> {
-            direct.calls().forgetAll();
-            return view.clear();
-        });
+        return changing(changes::clear);
     }
 
     /** Removes all loads, because the filter can see neither the keys of other instances nor running loads. Shared puts must match it. */
@@ -140,26 +150,11 @@ public final class QuarkusCache extends AbstractCache implements CaffeineCache {
                 .transformToUniAndMerge(this::invalidate)
                 .onItem()
                 .ignoreAsUni()
-                .chain(() -> changing(view -> {
-                    var now = new CacheTransaction();
-                    engine.in(new CallContext.Fixed(direct, now)).evictAtEnd(null);
-                    view.evictAtEnd(null);
-                    return now.end(Outcome.COMMITTED, part -> {});
-                }));
+                .chain(() -> changing(changes::evictLoads));
     }
 
-    private Uni<Void> changing(Function<EngineCache, CompletionStage<?>> change) {
-        return Uni.createFrom().deferred(() -> new Subscriber().afterWrite(change(transactionOfChange(), change)));
-    }
-
-    private @Nullable CacheTransaction transactionOfChange() {
-        var ofDatabase = direct.transaction();
-        return ofDatabase != null ? ofDatabase : EvictingCall.changesOfThread();
-    }
-
-    CompletionStage<?> change(
-            @Nullable CacheTransaction transaction, Function<EngineCache, CompletionStage<?>> change) {
-        return direct.changeAsync(new CallContext.Fixed(direct, transaction), change);
+    private static Uni<Void> changing(Supplier<CompletionStage<?>> change) {
+        return Uni.createFrom().deferred(() -> new Subscriber().afterWrite(change.get()));
     }
 
     @Override
@@ -178,26 +173,12 @@ public final class QuarkusCache extends AbstractCache implements CaffeineCache {
         return keys.stream().map(key -> Keys.toApplication(key, this)).collect(Collectors.toUnmodifiableSet());
     }
 
-    /** On an event loop, a local value counts as absent while only the cluster can tell. */
     @Override
     public <V> @Nullable CompletableFuture<V> getIfPresent(Object key) {
         if (!engine.isLocal()) {
             requireWorker("getIfPresent", "getAsync");
         }
-        var plain = Keys.toEngine(key);
-        var value = direct.calls().find(plain);
-        if (value == null) {
-            boolean mayBlock = Infrastructure.canCallerThreadBeBlocked();
-            value = direct.calls()
-                    .get(
-                            plain,
-                            mayBlock,
-                            () -> mayBlock
-                                    ? engine.get(plain)
-                                    : engine.getAsync(plain)
-                                            .toCompletableFuture()
-                                            .getNow(null));
-        }
+        var value = direct.getIfPresent(Keys.toEngine(key), Infrastructure.canCallerThreadBeBlocked());
         return value == null ? null : CompletableFuture.completedFuture(toApplication(value));
     }
 
@@ -208,20 +189,9 @@ public final class QuarkusCache extends AbstractCache implements CaffeineCache {
         }
     }
 
-    /** An incomplete future evicts the key now. Its value then counts like a put after a miss. */
     @Override
     public <V> void put(Object key, CompletableFuture<V> future) {
-        var plain = Keys.toEngine(key);
-        var transaction = transactionOfChange();
-        var put = direct.calls().beginPut(plain).inTransaction(engine, direct, false);
-        BiFunction<PendingPut, @Nullable V, CompletionStage<?>> store = (how, value) ->
-                change(transaction, view -> value == null ? view.evict(plain) : how.start(view, plain, value));
-        boolean hasValue = future.isDone() && !future.isCompletedExceptionally();
-        var sent = store.apply(put, hasValue ? future.join() : null);
-        if (!hasValue) {
-            sent.thenApply(evicted -> put.afterMiss(engine.stamp()))
-                    .thenAcceptBothAsync(future, (late, value) -> direct.atTransactionEnd(store.apply(late, value)));
-        }
+        var sent = changes.put(Keys.toEngine(key), future);
         if (Infrastructure.canCallerThreadBeBlocked()) {
             direct.await(sent);
         } else {

@@ -1,6 +1,6 @@
 package io.concord.quarkus.runtime;
 
-import io.concord.cache.adapter.EngineCache.AfterMiss;
+import io.concord.cache.adapter.ReadSteps;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.infrastructure.Infrastructure;
 import io.vertx.core.Context;
@@ -21,15 +21,14 @@ final class Subscriber {
     private final Thread thread = Thread.currentThread();
     private final @Nullable Context context = Vertx.currentContext();
     private final boolean mayBlock = Infrastructure.canCallerThreadBeBlocked();
-    private volatile CompletableFuture<Runnable> nextStep = new CompletableFuture<>();
-    private volatile boolean hasMissed;
+    private final ReadSteps steps = new ReadSteps();
 
     private boolean isCurrent() {
         return thread.equals(Thread.currentThread()) && Objects.equals(context, Vertx.currentContext());
     }
 
     /** Needs no worker, because all workers may be waiting for this step. */
-    private void resume(Runnable step) {
+    void resume(Runnable step) {
         if (isCurrent()) {
             step.run();
         } else if (context != null) {
@@ -41,7 +40,7 @@ final class Subscriber {
 
     /** A late loader of a worker gets its own thread. It may block, and all workers may be waiting for it. */
     void runLoader(Runnable loader) {
-        hasMissed = true;
+        steps.noteMiss();
         if (!mayBlock || isCurrent()) {
             resume(loader);
             return;
@@ -54,35 +53,9 @@ final class Subscriber {
         own.start();
     }
 
-    /** Starts a read with an executor for its steps. A thread that may block runs them up to the miss, so it waits here for no load. */
+    /** Starts a read with an executor for its steps. */
     <T> Uni<T> read(Function<Executor, CompletionStage<T>> read) {
-        if (!mayBlock) {
-            return emit(read.apply(this::resume));
-        }
-        var result = read.apply(step -> {
-                    if (!nextStep.complete(step)) {
-                        noteMiss(step);
-                        resume(step);
-                    }
-                })
-                .toCompletableFuture();
-        result.whenComplete((value, failure) -> nextStep.complete(() -> {}));
-        do {
-            var step = nextStep.join();
-            nextStep = new CompletableFuture<>();
-            noteMiss(step);
-            step.run();
-        } while (!hasMissed && !result.isDone());
-        if (!nextStep.complete(() -> {})) {
-            nextStep.join().run();
-        }
-        return emit(result);
-    }
-
-    private void noteMiss(Runnable step) {
-        if (step instanceof AfterMiss) {
-            hasMissed = true;
-        }
+        return emit(mayBlock ? steps.run(read, this::resume) : read.apply(this::resume));
     }
 
     Uni<Void> afterWrite(CompletionStage<?> write) {
@@ -93,7 +66,7 @@ final class Subscriber {
     }
 
     /** Emits a result in this context. A cancellation does not reach the stage. */
-    <T> Uni<T> emit(CompletionStage<T> stage) {
+    private <T> Uni<T> emit(CompletionStage<T> stage) {
         return Uni.createFrom()
                 .completionStage(stage.toCompletableFuture().copy())
                 .emitOn(this::resume);

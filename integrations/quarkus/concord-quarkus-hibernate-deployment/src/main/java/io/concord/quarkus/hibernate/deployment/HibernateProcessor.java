@@ -1,6 +1,7 @@
 package io.concord.quarkus.hibernate.deployment;
 
 import io.concord.quarkus.deployment.IsChosen;
+import io.concord.quarkus.deployment.QuarkusVersion;
 import io.concord.quarkus.hibernate.runtime.SecondLevelCache;
 import io.concord.quarkus.hibernate.runtime.SessionStart;
 import io.concord.quarkus.runtime.ConcordRecorder;
@@ -21,6 +22,8 @@ class HibernateProcessor {
     @BuildStep
     List<HibernateOrmIntegrationRuntimeConfiguredBuildItem> secondLevelCaches(
             List<PersistenceUnitDescriptorBuildItem> units, CacheBuildConfig caches) {
+        // This class gives Hibernate the sizes and times that the regions read.
+        QuarkusVersion.require("io.quarkus.hibernate.orm.deployment.HibernateConfigUtil");
         return units.stream()
                 .filter(unit -> caches.type().equals(ConcordRecorder.TYPE) && !unit.isReactive())
                 .map(PersistenceUnitDescriptorBuildItem::getPersistenceUnitName)

@@ -15,7 +15,6 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import javax.cache.Cache;
-import javax.cache.configuration.MutableConfiguration;
 import org.hibernate.boot.registry.StandardServiceInitiator;
 import org.hibernate.cache.internal.NoCachingRegionFactory;
 import org.hibernate.cache.internal.RegionFactoryInitiator;
@@ -52,6 +51,8 @@ public record SecondLevelCache(String unit) implements HibernateOrmIntegrationRu
     // Justification: Hibernate's services are Serializable in name only.
     @SuppressWarnings("serial")
     private static final class Regions extends ConcordRegionFactory {
+        private static final Map<String, String> DEFAULTS = Map.of("time-to-idle", "100s");
+
         private final String prefix;
         private final Map<String, Object> settings;
 
@@ -66,11 +67,10 @@ public record SecondLevelCache(String unit) implements HibernateOrmIntegrationRu
             setting(region + ".memory.object-count").ifPresent(count -> own.put("max-entries", count.toString()));
             setting(region + ".expiration.max-idle")
                     .ifPresent(seconds -> own.put("time-to-idle", Caches.text(Duration.ofSeconds(seconds))));
-            var name = prefix + qualify(region);
-            var known = getCacheManager().getCache(name);
-            return known != null
-                    ? known
-                    : EngineManager.of(getCacheManager()).createCache(name, new MutableConfiguration<>(), own);
+            var ifLocal = settings.containsKey("hibernate.cache." + region + ".expiration.max-idle")
+                    ? Map.<String, String>of()
+                    : DEFAULTS;
+            return EngineManager.of(getCacheManager()).openLocalRegion(prefix + qualify(region), own, ifLocal);
         }
 
         private Optional<Long> setting(String name) {

@@ -1,0 +1,59 @@
+package io.concord.cache.adapter;
+
+import io.concord.jcache.api.CacheTransaction;
+import io.concord.jcache.api.CacheTransaction.Outcome;
+import io.concord.jcache.api.CallContext;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The direct changes of a cache, for a framework whose threads must not block. Each belongs to the database transaction of its thread,
+ * or else to the {@link EvictingCall} that runs on it. A stage completes when the caller may continue.
+ */
+public record AsyncChanges(PlainDirectCache cache) {
+    public CompletionStage<?> evict(Object key) {
+        return cache.changeAsync(transaction(), view -> {
+            cache.calls().evicting(key);
+            return view.evict(key);
+        });
+    }
+
+    public CompletionStage<?> clear() {
+        return cache.changeAsync(transaction(), view -> {
+            cache.calls().forgetAll();
+            return view.clear();
+        });
+    }
+
+    /** Removes all loads, now and at the end of the transaction. With {@code preset=shared}, puts stay. */
+    public CompletionStage<?> evictLoads() {
+        return cache.changeAsync(transaction(), view -> {
+            var now = new CacheTransaction();
+            cache.engine().in(new CallContext.Fixed(cache, now)).evictAtEnd(null);
+            view.evictAtEnd(null);
+            return now.end(Outcome.COMMITTED, part -> {});
+        });
+    }
+
+    /** An incomplete future evicts the key now. Its value then counts like a put after a miss. A null value only evicts. */
+    public <V> CompletionStage<?> put(Object key, CompletableFuture<V> future) {
+        var transaction = transaction();
+        var put = cache.calls().beginPut(key).inTransaction(cache.engine(), cache, false);
+        BiFunction<PendingPut, @Nullable V, CompletionStage<?>> store = (how, value) ->
+                cache.changeAsync(transaction, view -> value == null ? view.evict(key) : how.start(view, key, value));
+        boolean hasValue = future.isDone() && !future.isCompletedExceptionally();
+        var sent = store.apply(put, hasValue ? future.join() : null);
+        if (!hasValue) {
+            sent.thenApply(evicted -> put.afterMiss(cache.engine().stamp()))
+                    .thenAcceptBothAsync(future, (late, value) -> cache.atTransactionEnd(store.apply(late, value)));
+        }
+        return sent;
+    }
+
+    private @Nullable CacheTransaction transaction() {
+        var ofDatabase = cache.transaction();
+        return ofDatabase != null ? ofDatabase : EvictingCall.ofThread();
+    }
+}

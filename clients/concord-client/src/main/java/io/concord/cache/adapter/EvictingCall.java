@@ -1,0 +1,90 @@
+package io.concord.cache.adapter;
+
+import io.concord.cache.backend.Stages;
+import io.concord.jcache.api.CacheTransaction;
+import io.concord.jcache.api.CacheTransaction.Outcome;
+import io.concord.jcache.api.CallContext;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The changes of one call of an evicting method, for a framework such as Quarkus that evicts only on one side of the method. A concurrent
+ * reader could then cache the old data again. Here the evictions belong to the call's database transaction, or else act both before and
+ * after the method. No method blocks.
+ */
+public final class EvictingCall {
+    // Justification: static, because the method can change any cache, and its puts must outlast the second eviction.
+    private static final ThreadLocal<@Nullable CacheTransaction> OF_THREAD = new ThreadLocal<>();
+
+    private final CacheTransaction own = new CacheTransaction();
+    private final List<CacheTransaction> transactions;
+
+    /** @param isAsync whether the method's work can outlast its transaction */
+    public EvictingCall(@Nullable CacheTransaction ofDatabase, boolean isAsync) {
+        transactions = ofDatabase == null ? List.of(own) : isAsync ? List.of(ofDatabase, own) : List.of(ofDatabase);
+    }
+
+    /** Returns the changes of the evicting method that runs on this thread, if there is one. */
+    static @Nullable CacheTransaction ofThread() {
+        return OF_THREAD.get();
+    }
+
+    /** @param key null for all keys */
+    public CompletionStage<?> evict(PlainDirectCache cache, @Nullable Object key) {
+        return Stages.all(
+                transactions,
+                each -> cache.changeAsync(each, view -> key == null ? view.clear() : view.evict(key))
+                        .thenApply(done -> true));
+    }
+
+    /**
+     * Like {@link #evict}, for the key under which the method's result will be stored. In a database transaction, the result evicts the key
+     * itself. An earlier eviction would hide the changes by others since the start of the transaction.
+     */
+    public CompletionStage<?> evictBeforeResult(PlainDirectCache cache, Object key) {
+        if (!transactions.contains(own)) {
+            return Stages.DONE;
+        }
+        // The answer to a shared eviction has no stamp. Without a new one, the result would count as older than its own
+        // eviction.
+        var evicted = evict(cache, key);
+        return cache.engine().isLocal()
+                ? evicted
+                : evicted.thenCompose(done -> cache.engine().refreshStamp());
+    }
+
+    /**
+     * Call this just before a method that evicts a key and caches its result there. The returned step takes that result, or null after
+     * an exception. See {@link EngineCache#putResult}.
+     */
+    public Function<@Nullable Object, CompletionStage<?>> awaitResult(PlainDirectCache cache, Object key) {
+        // The age of the request's session would refuse each result for a key that a long job has changed.
+        var ofDatabase = cache.transaction();
+        var put = PendingPut.ofMethod(
+                ofDatabase == null ? new CallContext() {} : new CallContext.Fixed(cache, ofDatabase));
+        return result -> result == null
+                ? evict(cache, key)
+                : cache.changeAsync(
+                        transactions.get(0),
+                        view -> cache.tolerating(view, put.startAsResult(view, key, result), RuntimeException.class));
+    }
+
+    /** Runs the part of the method that stays on this thread. */
+    public <T> T during(Supplier<T> method) {
+        var outer = OF_THREAD.get();
+        OF_THREAD.set(own);
+        try {
+            return method.get();
+        } finally {
+            OF_THREAD.set(outer);
+        }
+    }
+
+    /** Call it also after an exception, because the method can have written a part of its data. */
+    public CompletionStage<?> end() {
+        return own.end(Outcome.COMMITTED, part -> {});
+    }
+}

@@ -1,5 +1,0 @@
-artifact: "io.concord:${project.artifactId}:${project.version}"
-name: "${project.name}"
-description: "${project.description}"
-metadata:
-  unlisted: true

@@ -1,0 +1,2 @@
+metadata:
+  unlisted: true

@@ -1,0 +1,4 @@
+metadata:
+  categories: [data]
+  keywords: [cache, concord]
+  config: [quarkus.concord.]
