@@ -54,6 +54,10 @@
       <artifactId>awaitility</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.quarkus</groupId>
+      <artifactId>quarkus-spring-cache</artifactId>
+    </dependency>
   </dependencies>
 
   <build>

@@ -38,9 +38,6 @@ public class Api {
     Catalog catalog;
 
     @Inject
-    SpringPrices spring;
-
-    @Inject
     Engine templates;
 
     @Inject
@@ -112,8 +109,7 @@ public class Api {
                     case "statements" ->
                         sessions.getStatistics().getPrepareStatementCount()
                                 + archived.getStatistics().getPrepareStatementCount();
-                    case "spring" -> spring.of(id);
-                    case "section" -> templates.parse("{#cache key=id}{v}{/cache}").data("id", id).data("v", v).render();
+                    case "section" -> templates.parse("{#cached key=id}{v}{/cached}").data("id", id).data("v", v).render();
                     case "idle" ->
                         Caches.ofApplication().manager().getCache(v).unwrap(ConcordCache.class).effectiveSettings().get("time-to-idle");
                     case "rate" -> hitsInOneSecond();
@@ -167,8 +163,6 @@ public class Api {
                 prices.around(id, Thread.currentThread()::interrupt);
                 return "interrupted " + Thread.interrupted();
             }
-            case "spring-put" -> spring.put(id);
-            case "spring-drop" -> spring.drop(id);
             case "pair" -> prices.dropPair(id, new String[] {v});
             case "all" -> prices.dropAll();
             case "cart" -> put.run();

@@ -252,17 +252,6 @@ abstract class QuarkusContract {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"spring-put", "spring-drop"})
-    void the_annotations_of_spring_act_in_all_instances(String change) {
-        var first = call(reader, "read/spring");
-        assertThat(call(reader, "read/spring")).isEqualTo(first);
-
-        call(writer, "write/" + change);
-
-        assertThat(call(reader, "read/spring")).isNotEqualTo(first);
-    }
-
-    @ParameterizedTest
     @CsvSource({"shop.Book, 100s", "archive.archive.OldBook, 1h", "default-update-timestamps-region, never"})
     void a_region_has_the_idle_time_that_quarkus_would_give_it(String region, String time) {
         assertThat(call(reader, "read/idle?v=" + region)).contains(time);

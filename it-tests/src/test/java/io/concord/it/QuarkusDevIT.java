@@ -17,6 +17,6 @@ class QuarkusDevIT {
         var log = QuarkusShops.project("quarkus-dev", directory)
                 .build("test", "-Dquarkus.http.port=" + new FreePorts().cluster());
 
-        assertThat(log).contains("Tests run: 4, Failures: 0, Errors: 0, Skipped: 0");
+        assertThat(log).contains("Tests run: 5, Failures: 0, Errors: 0, Skipped: 0");
     }
 }

@@ -8,14 +8,16 @@ import org.springframework.cache.annotation.Cacheable;
 /** Has the annotations that quarkus-spring-cache translates. Its methods return the number of their load. */
 @ApplicationScoped
 public class SpringPrices {
+    private int loads;
+
     @Cacheable("spring")
     public int of(String id) {
-        return Prices.LOADS.incrementAndGet();
+        return ++loads;
     }
 
     @CachePut("spring")
     public int put(String id) {
-        return Prices.LOADS.incrementAndGet();
+        return ++loads;
     }
 
     @CacheEvict("spring")
