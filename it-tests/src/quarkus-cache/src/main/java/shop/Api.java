@@ -8,7 +8,7 @@ import io.quarkus.cache.CacheName;
 import io.quarkus.cache.CaffeineCache;
 import io.quarkus.hibernate.orm.PersistenceUnit;
 import io.quarkus.narayana.jta.QuarkusTransaction;
-import io.quarkus.qute.Engine;
+import io.quarkus.qute.Template;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Inject;
 import jakarta.transaction.Synchronization;
@@ -38,7 +38,7 @@ public class Api {
     Catalog catalog;
 
     @Inject
-    Engine templates;
+    Template section;
 
     @Inject
     Tenant tenant;
@@ -109,7 +109,7 @@ public class Api {
                     case "statements" ->
                         sessions.getStatistics().getPrepareStatementCount()
                                 + archived.getStatistics().getPrepareStatementCount();
-                    case "section" -> templates.parse("{#cached key=id}{v}{/cached}").data("id", id).data("v", v).render();
+                    case "section" -> section.data("id", id).data("v", v).render();
                     case "idle" ->
                         Caches.ofApplication().manager().getCache(v).unwrap(ConcordCache.class).effectiveSettings().get("time-to-idle");
                     case "rate" -> hitsInOneSecond();

@@ -76,7 +76,9 @@ public class Programs implements QuarkusApplication {
 
     /** A failure leaves the surrounding transaction, which then rolls back. */
     private void change(int depth, int id) {
-        int ending = random.nextInt(10);
+        int method = random.nextInt(5);
+        // Unlike Quarkus, Concord also clears after a failure. So a program whose loads are compared has no such failure.
+        int ending = method == 1 && seed % 2 == 0 ? -1 : random.nextInt(10);
         var name = (ending == 0 ? "x".repeat(Item.NAME_LENGTH_MAX) : "n") + random.nextInt(1_000_000);
         Consumer<Item> change = item -> {
             item.name = name;
@@ -84,7 +86,6 @@ public class Programs implements QuarkusApplication {
                 throw new IllegalArgumentException();
             }
         };
-        int method = random.nextInt(5);
         attempt(depth, "change " + id + " by method " + method, () -> {
             switch (method) {
                 case 0 -> catalog.evicts(id, change);

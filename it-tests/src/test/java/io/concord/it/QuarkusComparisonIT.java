@@ -101,10 +101,10 @@ class QuarkusComparisonIT {
                 .containsExactlyElementsOf(ofCaffeine.stream()
                         .map(step -> List.of(step.call(), step.stored()))
                         .toList());
-        assertThat(flatLoads(steps)).isLessThanOrEqualTo(flatLoads(ofCaffeine) * 103 / 100);
+        // A shared result is not stored if its instance cannot tell that the key's last eviction has preceded the transaction.
+        assertThat(flatLoads(steps)).isLessThanOrEqualTo(flatLoads(ofCaffeine) * (preset.equals("local") ? 100 : 103) / 100);
     }
 
-    /** Concord also evicts when a clearing method fails, which explains a few more loads. */
     private static int flatLoads(List<Step> steps) {
         return steps.stream().filter(Step::isFlat).mapToInt(Step::loads).sum();
     }

@@ -248,7 +248,7 @@ abstract class QuarkusContract {
     void qute_caches_its_sections() {
         call(reader, "read/section?v=first");
 
-        assertThat(call(reader, "read/section?v=second")).isEqualTo("first");
+        assertThat(call(reader, "read/section?v=second")).startsWith("first");
     }
 
     @ParameterizedTest
