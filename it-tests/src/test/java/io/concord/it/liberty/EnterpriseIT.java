@@ -11,11 +11,14 @@ import io.concord.it.CdiContract;
 import io.concord.it.Clusters;
 import io.concord.it.Examples;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.jar.JarEntry;
+import java.util.jar.JarOutputStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -30,6 +33,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class EnterpriseIT {
     private static final String API = "src/helidon/src/main/java/shop/Api.java";
+    private static final String SETTINGS = "META-INF/microprofile-config.properties";
+    private static final String PRESET = "concord.client.preset=local";
     private static final String CONFIGURATION = """
             <server>
               <featureManager>
@@ -49,13 +54,7 @@ class EnterpriseIT {
 
     @BeforeAll
     void start() throws IOException {
-        var variables = Map.of(
-                "CONCORD_ENDPOINTS",
-                store.endpoint(),
-                "CONCORD_TOKEN",
-                store.token(),
-                "CONCORD_CLIENT_PRESET",
-                "local");
+        var variables = Map.of("CONCORD_ENDPOINTS", store.endpoint(), "CONCORD_TOKEN", store.token());
         server = new ShopServer(
                 Clusters.emptied("enterprise").resolve("server"),
                 new FreePorts().http(),
@@ -79,6 +78,23 @@ class EnterpriseIT {
         }
         Files.move(applications.resolve("once.ear/third.war/WEB-INF/lib"), applications.resolve("once.ear/lib"));
         Files.move(applications.resolve("once.ear/fourth.war/WEB-INF/lib"), applications.resolve("unused"));
+
+        writeSettings(files, PRESET);
+        writeSettings(
+                applications.resolve("once.ear/third.war/WEB-INF"),
+                PRESET,
+                "concord.client.caches.prices.time-to-live=30m");
+        writeSettings(applications.resolve("once.ear/fourth.war/WEB-INF"), PRESET, "shop.currency=EUR");
+        try (var jar = new JarOutputStream(Files.newOutputStream(applications.resolve("once.ear/lib/settings.jar")))) {
+            jar.putNextEntry(new JarEntry(SETTINGS));
+            jar.write(PRESET.getBytes(StandardCharsets.UTF_8));
+        }
+    }
+
+    private static void writeSettings(Path files, String... lines) throws IOException {
+        var file = files.resolve("classes").resolve(SETTINGS);
+        Files.createDirectories(file.getParent());
+        Files.write(file, List.of(lines));
     }
 
     @AfterAll
@@ -114,6 +130,22 @@ class EnterpriseIT {
         assertThat(server.console())
                 .containsOnlyOnce("uses EclipseLink's own cache")
                 .contains("unit 'defaults' uses");
+    }
+
+    @Test
+    void only_the_setting_that_a_war_has_and_its_ear_lacks_causes_a_warning() throws IOException {
+        await().atMost(Duration.ofSeconds(40))
+                .ignoreExceptions()
+                .until(() -> get("/third/api/response"), "hello"::equals);
+
+        assertThat(server.console().lines().filter(line -> line.contains("The caches ignore")))
+                .singleElement()
+                .asString()
+                .contains(
+                        "[concord.client.caches.prices.time-to-live]",
+                        "third.war/WEB-INF/classes/" + SETTINGS,
+                        "a jar in lib/")
+                .doesNotContain("30m");
     }
 
     @Test

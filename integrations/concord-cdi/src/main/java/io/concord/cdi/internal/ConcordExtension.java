@@ -53,6 +53,7 @@ public class ConcordExtension implements Extension {
     private final AllowedClasses allowed = new AllowedClasses();
     private final Connections connections = new Connections();
     private final AnnotationCheck annotations = new AnnotationCheck();
+    private final IgnoredSettings ignored = new IgnoredSettings();
 
     /** The caches that are injected as a {@link ConcordCache}, whose own operations need entries in the cluster. */
     private final Set<String> withSharedEntries = ConcurrentHashMap.newKeySet();
@@ -135,6 +136,10 @@ public class ConcordExtension implements Extension {
 
     void noteInjected(@Observes ProcessInjectionPoint<?, ?> found) {
         var point = found.getInjectionPoint();
+        if (point.getMember() != null) {
+            // A WAR may have no bean, and only inject those of the EAR into a servlet.
+            ignored.addArchiveOf(point.getMember().getDeclaringClass());
+        }
         if (point.getType().getTypeName().contains(ConcordCache.class.getName())) {
             for (var qualifier : point.getQualifiers()) {
                 if (qualifier instanceof NamedCache named) {
@@ -156,6 +161,9 @@ public class ConcordExtension implements Extension {
     void noteBean(@Observes ProcessBean<?> found) {
         annotations.add(found.getBean(), found instanceof ProcessManagedBean);
         var type = found.getBean().getBeanClass();
+        if (found instanceof ProcessManagedBean) {
+            ignored.addArchiveOf(type);
+        }
         if (found instanceof ProcessManagedBean
                 && type != Caches.class
                 && type.getName().equals(Caches.class.getName())) {
@@ -170,8 +178,14 @@ public class ConcordExtension implements Extension {
 
     void addMissingBeans(@Observes AfterBeanDiscovery discovery) {
         // The proxy needs both types, because Weld returns it from unwrap instead of the manager.
-        addIfMissing(discovery, () -> connections.manager(allowed.filter()), CacheManager.class, ConcordCaches.class);
+        addIfMissing(discovery, this::openManager, CacheManager.class, ConcordCaches.class);
         addIfMissing(discovery, connections::client, Concord.class);
+    }
+
+    private CacheManager openManager() {
+        // The warning comes first, because a missing setting may stop the deployment.
+        ignored.warn();
+        return connections.manager(allowed.filter());
     }
 
     /** @param types the last one extends the others; OpenWebBeans builds its proxy from it */
