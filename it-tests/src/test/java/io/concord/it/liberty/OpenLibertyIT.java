@@ -117,6 +117,16 @@ class OpenLibertyIT {
     }
 
     @Test
+    @Order(1)
+    void another_server_keeps_the_attributes_if_it_lists_them_before_it_changes_the_id() throws Exception {
+        answer(first, "/add?item=tea&sync=true");
+
+        assertThat(answer(second, "/new-id?sync=true")).isEqualTo("changed");
+
+        assertThat(answer(first, "/cart")).isEqualTo("[tea]");
+    }
+
+    @Test
     @Order(4)
     void a_session_survives_an_outage_of_the_cluster_and_the_loss_of_its_server() throws Exception {
         answer(first, "/add?item=tea");

@@ -24,7 +24,22 @@ public final class Shop extends HttpServlet {
     @Override
     protected void doGet(HttpServletRequest request, HttpServletResponse response)
             throws ServletException, IOException {
-        response.getWriter().print(answer(request));
+        var answer = answer(request);
+        if (request.getParameter("sync") != null) {
+            sync(request);
+        }
+        response.getWriter().print(answer);
+    }
+
+    /** Stores the session at once, because Open Liberty may otherwise answer first. */
+    private static void sync(HttpServletRequest request) throws ServletException {
+        try {
+            Class.forName("com.ibm.websphere.servlet.session.IBMSession")
+                    .getMethod("sync")
+                    .invoke(request.getSession());
+        } catch (ReflectiveOperationException e) {
+            throw new ServletException(e);
+        }
     }
 
     private static String answer(HttpServletRequest request) throws ServletException {
@@ -40,6 +55,8 @@ public final class Shop extends HttpServlet {
             }
             case "/new-id" -> {
                 var old = request.getSession().getId();
+                // Open Liberty keeps only the attributes that this server has loaded.
+                request.getSession().getAttributeNames();
                 return request.changeSessionId().equals(old) ? "same" : "changed";
             }
             case "/hurry" -> {

@@ -101,7 +101,12 @@ final class ShopServer implements ApplicationServer {
 
     /** Returns an HTTP client that keeps cookies and can be used with all servers. */
     static HttpClient browser() {
-        return HttpClient.newBuilder().cookieHandler(new CookieManager()).build();
+        // If a request upgrades to HTTP/2 and changes the session id, Open Liberty answers with the old id. No real
+        // browser upgrades.
+        return HttpClient.newBuilder()
+                .version(HttpClient.Version.HTTP_1_1)
+                .cookieHandler(new CookieManager())
+                .build();
     }
 
     /** Returns another HTTP client with a copy of the cookies, as if they had been stolen. */
