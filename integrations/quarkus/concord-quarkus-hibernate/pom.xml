@@ -25,6 +25,17 @@
     <dependency>
       <groupId>io.quarkus</groupId>
       <artifactId>quarkus-hibernate-orm</artifactId>
+      <!-- Hibernate Reactive excludes these, and its build fails with them. -->
+      <exclusions>
+        <exclusion>
+          <groupId>io.quarkus</groupId>
+          <artifactId>quarkus-agroal</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>io.quarkus</groupId>
+          <artifactId>quarkus-narayana-jta</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <!-- Quarkus chooses the version of Hibernate itself. -->
     <dependency>

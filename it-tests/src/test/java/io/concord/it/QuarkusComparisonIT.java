@@ -101,8 +101,10 @@ class QuarkusComparisonIT {
                 .containsExactlyElementsOf(ofCaffeine.stream()
                         .map(step -> List.of(step.call(), step.stored()))
                         .toList());
-        // A shared result is not stored if its instance cannot tell that the key's last eviction has preceded the transaction.
-        assertThat(flatLoads(steps)).isLessThanOrEqualTo(flatLoads(ofCaffeine) * (preset.equals("local") ? 100 : 103) / 100);
+        // A shared result is not stored if its instance cannot tell that the key's last eviction has preceded the
+        // transaction.
+        assertThat(flatLoads(steps))
+                .isLessThanOrEqualTo(flatLoads(ofCaffeine) * (preset.equals("local") ? 100 : 103) / 100);
     }
 
     private static int flatLoads(List<Step> steps) {

@@ -15,20 +15,27 @@ import org.hibernate.service.spi.SessionFactoryServiceRegistry;
 
 /** Replaces Hibernate's region factory for JCache with a {@link ConcordRegionFactory}. Hibernate finds this class as a service. */
 public final class HibernateExtension implements ServiceContributor, Integrator {
-    private static final boolean APPLIES = !Version.getVersionString().matches("[45]\\..*") && hasJCache();
+    private static final boolean APPLIES = !Version.getVersionString().matches("[45]\\..*")
+            && has("org.hibernate.cache.jcache.internal.JCacheRegionFactory");
+    private static final boolean HAS_REACTIVE = has("org.hibernate.reactive.mutiny.Mutiny");
 
-    private static boolean hasJCache() {
+    private static boolean has(String className) {
         try {
-            Class.forName("org.hibernate.cache.jcache.internal.JCacheRegionFactory");
+            Class.forName(className);
             return true;
         } catch (ClassNotFoundException | LinkageError absent) {
             return false;
         }
     }
 
+    /** The observers would replace the services of Hibernate Reactive. In Quarkus, the extension adds them to the other persistence units. */
+    private static boolean mayBeReactive(StandardServiceRegistryBuilder services) {
+        return HAS_REACTIVE && services.getClass().getName().matches("(org\\.hibernate\\.reactive|io\\.quarkus)\\..*");
+    }
+
     @Override
     public void contribute(StandardServiceRegistryBuilder services) {
-        if (APPLIES) {
+        if (APPLIES && !mayBeReactive(services)) {
             ObservingServices.initiators().forEach(services::addInitiator);
             services.addInitiator(new RegionFactoryInitiator() {
                 @Override

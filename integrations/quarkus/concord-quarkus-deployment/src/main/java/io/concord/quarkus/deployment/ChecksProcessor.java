@@ -39,6 +39,7 @@ class ChecksProcessor {
         Stream.concat(Stream.of(CacheResult.class), ConcordProcessor.EVICTIONS.stream())
                 .flatMap(type -> classes.getIndex().getAnnotations(type).stream())
                 .filter(annotation -> annotation.target().kind() == AnnotationTarget.Kind.METHOD)
+                .filter(annotation -> !annotation.target().asMethod().name().endsWith("$suspendImpl"))
                 .forEach(ChecksProcessor::check);
         if (capabilities.isPresent(Capability.HIBERNATE_REACTIVE)) {
             LOG.log(
@@ -99,7 +100,7 @@ class ChecksProcessor {
             LOG.log(
                     System.Logger.Level.WARNING,
                     place
-                            + " acts when the method returns, although its work can go on, so cached values can be stale. Return a Uni or a CompletionStage.");
+                            + " acts when the method returns, although its work can go on, so cached values can be stale, and a suspending function can hang. Return a Uni or a CompletionStage.");
         }
     }
 }

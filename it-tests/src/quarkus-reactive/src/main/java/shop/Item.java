@@ -1,0 +1,13 @@
+package shop;
+
+import io.quarkus.hibernate.reactive.panache.PanacheEntityBase;
+import jakarta.persistence.Entity;
+import jakarta.persistence.Id;
+
+@Entity
+public class Item extends PanacheEntityBase {
+    @Id
+    public String id;
+
+    public String price;
+}
