@@ -25,17 +25,6 @@
     <dependency>
       <groupId>io.quarkus</groupId>
       <artifactId>quarkus-hibernate-orm</artifactId>
-      <!-- Hibernate Reactive excludes these, and its build fails with them. -->
-      <exclusions>
-        <exclusion>
-          <groupId>io.quarkus</groupId>
-          <artifactId>quarkus-agroal</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>io.quarkus</groupId>
-          <artifactId>quarkus-narayana-jta</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <!-- Quarkus chooses the version of Hibernate itself. -->
     <dependency>
@@ -59,6 +48,8 @@
         <configuration>
           <dependencyCondition>
             <artifact>io.quarkus:quarkus-hibernate-orm</artifact>
+            <!-- Hibernate Reactive has the first extension without this one, and its build would fail with it. -->
+            <artifact>io.quarkus:quarkus-agroal</artifact>
           </dependencyCondition>
         </configuration>
       </plugin>
