@@ -183,6 +183,19 @@ class DeclaredTypesTest {
     }
 
     @Test
+    void a_new_instance_reads_a_put_whose_key_and_value_were_allowed_by_an_earlier_value() {
+        var writer = carts(start(manager("shared", "")));
+        writer.put("alice", CART);
+
+        writer.put("bank", new Bank("Acme"));
+        writer.put(new Bank("Acme"), "found");
+
+        assertThat(carts(start(manager("shared", ""))).get("bank", Bank.class)).isEqualTo(new Bank("Acme"));
+        assertThat(carts(start(manager("shared", ""))).get(new Bank("Acme"), String.class))
+                .isEqualTo("found");
+    }
+
+    @Test
     void broad_types_and_types_that_are_not_stored_open_nothing() {
         var cache = carts(start(manager("shared", "")));
         var remedy = "concord.client.serial-filter=" + Stranger.class.getName();

@@ -16,6 +16,7 @@ import jakarta.transaction.TransactionSynchronizationRegistry;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
+import java.io.File;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -93,6 +94,7 @@ public class Api {
                         Optional.ofNullable(carts.as(CaffeineCache.class).<Price>getIfPresent(id))
                                 .map(found -> found.join().price())
                                 .orElse("absent");
+                    case "file" -> carts.as(CaffeineCache.class).<File>getIfPresent(id).join();
                     case "carts" -> carts.as(CaffeineCache.class).keySet();
                     case "config" ->
                         ConfigProvider.getConfig()
@@ -165,6 +167,7 @@ public class Api {
             }
             case "pair" -> prices.dropPair(id, new String[] {v});
             case "all" -> prices.dropAll();
+            case "file" -> carts.as(CaffeineCache.class).put(id, CompletableFuture.completedFuture(prices.file()));
             case "cart" -> put.run();
             case "refill" -> prices.refill(put);
             case "cart-if" -> carts.invalidateIf(id::equals).await().indefinitely();

@@ -9,6 +9,7 @@ import io.smallrye.mutiny.infrastructure.Infrastructure;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
+import java.io.File;
 import java.util.Iterator;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -87,6 +88,12 @@ public class Prices {
     @CacheInvalidate(cacheName = "own")
     @CacheInvalidateAll(cacheName = "pairs")
     public void dropAll() {}
+
+    /** Only this declaration allows the class of its result. */
+    @CacheResult(cacheName = "files")
+    public File file() {
+        return new File("tea");
+    }
 
     @CacheResult(cacheName = "brief")
     public int brief() {

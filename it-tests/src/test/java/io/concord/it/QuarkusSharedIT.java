@@ -24,6 +24,13 @@ class QuarkusSharedIT extends QuarkusContract {
     }
 
     @Test
+    void an_instance_reads_a_put_before_it_has_called_the_method_that_declares_its_class() {
+        call(writer, "write/file");
+
+        assertThat(call(reader, "read/file")).isEqualTo("tea");
+    }
+
+    @Test
     @Order(Order.DEFAULT + 2)
     void in_an_outage_an_entity_that_no_cache_holds_can_be_written() {
         var outage = shops.store.makeUnavailable();

@@ -325,9 +325,13 @@ final class CacheFacade implements EngineCache {
 
     private CompletionStage<Object> read(Object key, Caller caller) {
         var slot = readable(values(), key, caller);
-        return slot == null
+        if (slot != null) {
+            return rules().read(slot).thenApply(read -> watched(key, read.value()));
+        }
+        var ofOthers = values().slotOfRefusedKey(key, caller, call);
+        return ofOthers == null
                 ? CompletableFuture.completedFuture(null)
-                : rules().read(slot).thenApply(read -> watched(key, read.value()));
+                : state().read(ofOthers, ofOthers::readPut).thenApply(read -> read.value());
     }
 
     private CompletionStage<Object> load(Object key, Caller caller, Supplier<CompletionStage<Object>> untimed) {

@@ -1,5 +1,6 @@
 package io.concord.jcache;
 
+import io.concord.cache.adapter.FrameworkSettings;
 import io.concord.cache.cluster.Exceptions;
 import io.concord.cache.setup.CacheSources;
 import io.concord.cache.setup.SetupResolver;
@@ -74,6 +75,7 @@ record ManagerEnvironment(
         var values = settings.values();
         var serial = SerialSettings.defaults()
                 .withFilter(values.serialFilter())
+                .withPatternsOfFramework(properties.getProperty(FrameworkSettings.ADDED_PATTERNS, ""))
                 .withValueFormatProvider(values.valueFormatProvider());
         return new ManagerEnvironment(
                 HttpStoreConnection.openForCaches(settings, key.classLoader(), Exceptions::of),

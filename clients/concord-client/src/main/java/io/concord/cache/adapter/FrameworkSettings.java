@@ -26,6 +26,9 @@ public interface FrameworkSettings {
     /** The patterns of the serial filter for Hibernate's keys and entries. */
     String HIBERNATE_CLASSES = "org.hibernate.cache.**;org.hibernate.query.internal.*";
 
+    /** The property that repeats the patterns which a framework has appended to the serial filter, so that no message advises them. */
+    String ADDED_PATTERNS = "io.concord.jcache.added-patterns";
+
     void accept(Map<String, String> settings);
 
     /** Returns the types of the settings that a framework can give, by their names. */

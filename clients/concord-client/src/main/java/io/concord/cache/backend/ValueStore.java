@@ -49,6 +49,11 @@ public interface ValueStore {
         return slot(key, caller, call);
     }
 
+    /** Returns the slot under which another instance may have put a key whose class this instance does not allow; null if there is none. */
+    default @Nullable EntrySlot slotOfRefusedKey(Object key, Caller caller, CallContext call) {
+        return null;
+    }
+
     /** Notes a miss of a read that has neither a method nor a loader. */
     default void missedDirectly(Object key) {}
 

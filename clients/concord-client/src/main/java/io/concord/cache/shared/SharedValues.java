@@ -13,6 +13,8 @@ import io.concord.core.model.Key;
 import io.concord.core.model.Tags;
 import io.concord.jcache.api.CallContext;
 import io.concord.jcache.api.UndecodableException;
+import io.concord.jcache.api.UnsupportedKeyException;
+import io.concord.jcache.codec.RefusedClassesException;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -63,6 +65,21 @@ public final class SharedValues implements ValueStore {
             near.invalidate(one.name());
         }
         return slot;
+    }
+
+    @Override
+    public @Nullable EntrySlot slotOfRefusedKey(Object key, Caller caller, CallContext call) {
+        if (!cluster.retention().sparesPuts()) {
+            return null;
+        }
+        try {
+            return slot(key, caller, call);
+        } catch (UnsupportedKeyException e) {
+            var names = RefusedClassesException.hasCaused(e) ? cluster.names(List.of(key)) : Set.<Key>of();
+            return names.isEmpty()
+                    ? null
+                    : new SharedSlot(cluster, key, names.iterator().next(), caller, call.resultType(), true);
+        }
     }
 
     /** The caller relies on an entry, so the rules of JCache for keys apply. */

@@ -4,9 +4,11 @@ import java.io.ObjectInputFilter;
 import java.io.ObjectInputFilter.Status;
 import java.lang.reflect.Proxy;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which classes a cache may deserialize: the types that its configuration declares, with the types of their fields; the
@@ -15,50 +17,86 @@ import java.util.function.Predicate;
  *
  * <p>Writing uses the same list, so an undeclared class already fails in {@code put}. A writer to the cache can choose among the
  * subtypes on the reader's class path.
+ *
+ * <p>The rules and names are frozen, because no list can be complete. An application names each further class in its filter.
  */
 final class AllowList {
     /** The declared types, the types of their fields, and all subtypes of these that were found so far. */
-    private final Set<Class<?>> reachable = ConcurrentHashMap.newKeySet();
-
-    private final ObjectInputFilter patterns;
-    private final String filter;
-    private final Predicate<Class<?>> ofMethods;
+    private final AllowedSet reachable;
 
     /** Classes that were allowed so far. Refusals are not cached, because a subtype that is found later may declare the class. */
-    private final Set<Class<?>> allowed = ConcurrentHashMap.newKeySet();
+    private final AllowedSet allowed;
 
     /** The allowed classes that need an {@link ExtendedStream}. */
-    private final Set<Class<?>> extensions = ConcurrentHashMap.newKeySet();
+    private final Set<Class<?>> extensions;
 
+    private final ObjectInputFilter patterns;
     private final SharedPreset preset;
+    private final boolean isForValues;
 
-    /** Creates a list without extensions, as keys need it. */
-    AllowList(Class<?> declared, SerialSettings settings, Predicate<Class<?>> ofMethods) {
-        this(declared, settings, ofMethods, SharedPreset.off());
+    /** Classes that count as if the filter named them. */
+    private final Set<Class<?>> assumed;
+
+    private final String ownFilter;
+
+    /** @param isForValues whether the list has extensions, which no key can have */
+    AllowList(Class<?> declared, SerialSettings settings, SharedPreset preset, boolean isForValues) {
+        this.reachable = new AllowedSet();
+        this.allowed = new AllowedSet();
+        this.extensions = ConcurrentHashMap.newKeySet();
+        this.patterns = settings.patterns();
+        this.preset = preset;
+        this.isForValues = isForValues;
+        this.assumed = Set.of();
+        this.ownFilter = settings.ownFilter();
+        reachable.add(DeclaredTypes.reachableFrom(declared), List.of());
     }
 
-    AllowList(Class<?> declared, SerialSettings settings, Predicate<Class<?>> ofMethods, SharedPreset preset) {
-        this.preset = preset;
-        this.ofMethods = ofMethods;
-        reachable.addAll(DeclaredTypes.reachableFrom(declared));
-        patterns = settings.patterns();
-        filter = settings.filter();
+    /** Creates a view of a list that also allows these classes, to try an advice. It must never read the bytes of another writer. */
+    AllowList(AllowList list, Set<Class<?>> assumed) {
+        this.reachable = list.reachable;
+        this.allowed = list.allowed;
+        this.extensions = list.extensions;
+        this.patterns = list.patterns;
+        this.preset = list.preset;
+        this.isForValues = list.isForValues;
+        this.assumed = assumed;
+        this.ownFilter = list.ownFilter;
     }
 
     /** Returns whether a class may be read; for an array class, whether its elements may be read. */
     boolean allows(Class<?> type) {
-        if (allowed.contains(type)) {
+        var element = element(type);
+        if (allowed.dependencyOf(element) != null || assumed.contains(element)) {
             return true;
         }
-        var allows = decide(type);
-        if (allows) {
-            allowed.add(type);
+        if (Proxy.isProxyClass(element)) {
+            return Arrays.stream(element.getInterfaces()).allMatch(this::allows);
         }
-        return allows;
+        var dependency = decide(element);
+        if (dependency != null) {
+            allowed.add(List.of(element), dependency);
+        }
+        return dependency != null;
+    }
+
+    /** Returns the subtypes that a new instance must meet, in this order, before it allows this class. See {@link AllowedSet}. */
+    List<Class<?>> dependencyOf(Class<?> type) {
+        return Objects.requireNonNullElse(allowed.dependencyOf(element(type)), List.of());
+    }
+
+    /** Lets each rule learn the fields of a subtype that a stream names. That allows no more than an object of the subtype would. */
+    void meet(Class<?> subtype) {
+        if (allows(subtype)) {
+            preset.dependencyOf(subtype);
+            if (isForValues) {
+                preset.dependencyOfExtension(subtype, allowed);
+            }
+        }
     }
 
     boolean hasSharedPreset() {
-        return preset.isOn();
+        return isForValues && preset.isOn();
     }
 
     /** Returns whether the class is allowed, but needs an {@link ExtendedStream}. */
@@ -68,55 +106,47 @@ final class AllowList {
 
     /** Returns whether the configured filter rejects this, because of a class or one of the filter's own limits. */
     boolean rejects(ObjectInputFilter.FilterInfo info) {
-        return patterns.checkInput(info) == Status.REJECTED;
+        return patterns.checkInput(info) == Status.REJECTED
+                && (info.serialClass() == null || !assumed.contains(element(info.serialClass())));
     }
 
-    /** Returns why a class is refused, and the setting that allows it. */
-    String refusalOf(Class<?> type) {
-        return refusalOf(Set.of(element(type).getName()));
+    RefusedClassesException refusalOf(Class<?> type) {
+        return refusalOf(Set.of(element(type)));
     }
 
-    /** Returns why classes are refused, and the setting that allows them all. */
-    String refusalOf(Set<String> names) {
-        return (names.size() == 1 ? "the class " : "each of the classes ") + String.join(", ", names)
-                + " is neither declared by the cache nor a value type of the JDK; declare the cache's types,"
-                + " name it in the signature of a cached method and use preset=shared, or set"
-                + " concord.client.serial-filter=" + String.join(";", names) + (filter.isBlank() ? "" : ";" + filter);
+    RefusedClassesException refusalOf(Set<Class<?>> classes) {
+        return new RefusedClassesException(classes, ownFilter, preset.wouldAllow(classes));
     }
 
-    private boolean decide(Class<?> type) {
-        var element = element(type);
-        if (Proxy.isProxyClass(element)) {
-            return Arrays.stream(element.getInterfaces()).allMatch(this::allows);
+    /** Returns null for a class that is refused. */
+    private @Nullable List<Class<?>> decide(Class<?> type) {
+        var status = patterns.checkInput(new Question(type));
+        if (type.isPrimitive() || status != Status.UNDECIDED) {
+            return status == Status.REJECTED ? null : List.of();
         }
-        var status = patterns.checkInput(new Question(element));
-        if (element.isPrimitive() || status != Status.UNDECIDED) {
-            return status != Status.REJECTED;
+        if (KnownTypes.contains(type) && reachable.dependencyOf(type) == null) {
+            return List.of();
         }
-        return reachable.contains(element)
-                || KnownTypes.contains(element)
-                || isSubtypeOfReachable(element)
-                || ofMethods.test(element)
-                || extendTo(element);
+        var dependency = ofReachable(type);
+        dependency = dependency != null ? dependency : preset.dependencyOf(type);
+        if (dependency == null && isForValues) {
+            dependency = preset.dependencyOfExtension(type, allowed);
+            if (dependency != null) {
+                extensions.add(type);
+            }
+        }
+        return dependency;
     }
 
-    private boolean extendTo(Class<?> type) {
-        if (preset.extendsTo(type, allowed)) {
-            extensions.add(type);
+    /** The reachable classes include no types of the JDK, because every class is a subtype of {@code Object}. */
+    private @Nullable List<Class<?>> ofReachable(Class<?> type) {
+        var ofSupertype = reachable.dependencyOf(type) != null || Gadgets.contains(type)
+                ? null
+                : reachable.dependencyOfAny(each -> each.isAssignableFrom(type));
+        if (ofSupertype != null) {
+            reachable.addSubtype(type, ofSupertype, DeclaredTypes.reachableFrom(type));
         }
-        return extensions.contains(type);
-    }
-
-    /**
-     * Returns whether the class is a subtype of a reachable one. Those include no types of the JDK, because every class is a
-     * subtype of {@code Object}.
-     */
-    private boolean isSubtypeOfReachable(Class<?> type) {
-        if (reachable.stream().noneMatch(each -> each.isAssignableFrom(type)) || Gadgets.contains(type)) {
-            return false;
-        }
-        reachable.addAll(DeclaredTypes.reachableFrom(type));
-        return true;
+        return reachable.dependencyOf(type);
     }
 
     static Class<?> element(Class<?> type) {

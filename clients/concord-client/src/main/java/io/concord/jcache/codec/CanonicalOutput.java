@@ -76,6 +76,10 @@ final class CanonicalOutput extends CheckedOutput {
         return bytes.toByteArray();
     }
 
+    /** The bytes of a key must be the same in all instances. */
+    @Override
+    void nameSubtypes(Class<?> type) {}
+
     @Override
     protected Object replaceObject(Object object) throws IOException {
         var elements = withCollections ? pool.elementsOf(StandIns.original(object, pool), this::elements) : null;

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.ObjectOutputStream;
 import java.io.OutputStream;
 import java.io.Serializable;
+import java.util.HashSet;
 import java.util.Set;
 import javax.cache.CacheException;
 
@@ -13,6 +14,9 @@ import javax.cache.CacheException;
  * writes that exception into the stream.
  */
 class CheckedOutput extends ObjectOutputStream {
+    /** Precedes the name of a subtype in the annotation of a class. It is part of the stored format. */
+    static final int SUBTYPE = 's';
+
     /** Classes whose objects hold no other objects. Their level is counted once for all of them. */
     private static final Set<String> LEAVES = KnownTypes.names("""
             java.lang. Boolean Byte Character Double Float Integer Long Short String
@@ -21,6 +25,7 @@ class CheckedOutput extends ObjectOutputStream {
             """);
 
     private final AllowList allowed;
+    private final Set<Class<?>> named = new HashSet<>();
     private int depthReached = 1;
     private boolean isExtended;
 
@@ -57,7 +62,7 @@ class CheckedOutput extends ObjectOutputStream {
 
     /** Handles a class that is not allowed. */
     void refuse(Class<?> type) {
-        throw new CacheException(allowed.refusalOf(type));
+        throw allowed.refusalOf(type);
     }
 
     private static Object serializable(Object object) {
@@ -75,17 +80,32 @@ class CheckedOutput extends ObjectOutputStream {
     }
 
     @Override
-    protected void annotateClass(Class<?> type) {
+    protected void annotateClass(Class<?> type) throws IOException {
         depthReached++;
         if (!allowed.allows(type)) {
             refuse(type);
         } else if (allowed.isExtension(type)) {
             isExtended = true;
         }
+        nameSubtypes(type);
+    }
+
+    /**
+     * Names the subtypes on which a class depends, unless the stream has had them, so that a new instance reads it, too. Earlier clients skip
+     * such an annotation.
+     */
+    void nameSubtypes(Class<?> type) throws IOException {
+        for (var subtype : allowed.dependencyOf(type)) {
+            if (named.add(subtype)) {
+                write(SUBTYPE);
+                writeUTF(subtype.getName());
+            }
+        }
+        named.add(type);
     }
 
     @Override
-    protected void annotateProxyClass(Class<?> type) {
+    protected void annotateProxyClass(Class<?> type) throws IOException {
         depthReached++;
         for (var each : type.getInterfaces()) {
             annotateClass(each);

@@ -60,8 +60,7 @@ public record Codecs(
      * @throws CacheException if the provider of value formats cannot be loaded
      */
     public <V> ValueCodec<V> values(Class<V> type) {
-        var serial =
-                new Serial(new AllowList(type, settings, preset::declares, preset), loader, settings, new Shapes());
+        var serial = new Serial(new AllowList(type, settings, preset, true), loader, settings, new Shapes());
         var own = new TaggedValueCodec<>(
                 type, serial, compressFromBytes, new RoundTrip(serial.shapes(), new ValueParts(), preset));
         return format(type)
@@ -70,7 +69,7 @@ public record Codecs(
     }
 
     private Serial serial(Class<?> type) {
-        return new Serial(new AllowList(type, settings, preset::declares), loader, settings, new Shapes());
+        return new Serial(new AllowList(type, settings, preset, false), loader, settings, new Shapes());
     }
 
     /** Returns the application's format for values of this type, if there is one. */

@@ -38,6 +38,7 @@ class FilteredInput extends ObjectInputStream {
 
     @Override
     protected Class<?> resolveClass(ObjectStreamClass description) throws IOException, ClassNotFoundException {
+        meetSubtypes();
         var primitive = PRIMITIVES.get(description.getName());
         var type = primitive != null ? primitive : Class.forName(description.getName(), false, loader);
         filter.named(type);
@@ -48,6 +49,7 @@ class FilteredInput extends ObjectInputStream {
     @SuppressWarnings(
             "deprecation") // Only this method returns the class without a handler, which the stream has later.
     protected Class<?> resolveProxyClass(String[] interfaces) throws IOException, ClassNotFoundException {
+        meetSubtypes();
         var resolved = new Class<?>[interfaces.length];
         for (int i = 0; i < interfaces.length; i++) {
             resolved[i] = Class.forName(interfaces[i], false, loader);
@@ -57,6 +59,18 @@ class FilteredInput extends ObjectInputStream {
             return Proxy.getProxyClass(loader, resolved);
         } catch (IllegalArgumentException e) {
             throw new ClassNotFoundException("the JDK cannot create a proxy with these interfaces", e);
+        }
+    }
+
+    /** Reads the annotation of a class, see {@link CheckedOutput#nameSubtypes}. It creates no object, and initializes no class. */
+    private void meetSubtypes() throws IOException {
+        while (read() == CheckedOutput.SUBTYPE) {
+            var name = readUTF();
+            try {
+                allowed.meet(Class.forName(name, false, loader));
+            } catch (ClassNotFoundException | LinkageError e) {
+                // Another release has named the subtype. The class itself may still be allowed.
+            }
         }
     }
 
@@ -87,7 +101,7 @@ class FilteredInput extends ObjectInputStream {
 
     final void requireAllowed(Class<?> type) throws InvalidClassException {
         if (!allowed.allows(type)) {
-            throw new InvalidClassException(allowed.refusalOf(type));
+            throw new InvalidClassException(allowed.refusalOf(type).getMessage());
         }
     }
 }

@@ -6,7 +6,7 @@ import java.util.Set;
  * Classes that published attacks on Java serialization use: they call methods that their data chooses. A declared supertype never
  * allows them. The list is a second defence, and cannot be complete.
  */
-final class Gadgets {
+public final class Gadgets {
     /** The beginnings of names. They match anywhere in a name, because a shaded jar puts its own package before them. */
     private static final Set<String> NAMES = KnownTypes.names("""
             jackson.databind.node. POJONode
@@ -26,7 +26,13 @@ final class Gadgets {
 
     private Gadgets() {}
 
-    static boolean contains(Class<?> type) {
+    public static boolean contains(Class<?> type) {
         return NAMES.stream().anyMatch(type.getName()::contains);
+    }
+
+    /** Returns whether a pattern for this package could allow a gadget. */
+    public static boolean occurIn(String packageName) {
+        return NAMES.stream()
+                .anyMatch(name -> (packageName + ".").contains(name.substring(0, name.lastIndexOf('.') + 1)));
     }
 }

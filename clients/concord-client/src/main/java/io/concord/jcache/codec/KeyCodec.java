@@ -94,9 +94,7 @@ public final class KeyCodec<K> {
             return (key instanceof CanonicalKey ? unrestricted : writer).text(key);
         } catch (CacheException e) {
             requireForm(key);
-            throw serial.refusalOfKey(key)
-                    .map(refusal -> new CacheException(refusal, e))
-                    .orElse(e);
+            throw serial.refusalOfKey(key).orElse(e);
         }
     }
 

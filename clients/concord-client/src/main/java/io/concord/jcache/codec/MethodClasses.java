@@ -2,13 +2,13 @@ package io.concord.jcache.codec;
 
 import java.lang.reflect.Type;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The classes that the cached methods of one manager declare. They count for all its caches, because a resolver can choose any cache,
@@ -20,7 +20,7 @@ import java.util.function.Supplier;
 public final class MethodClasses {
     private final Set<Supplier<List<Type>>> known = ConcurrentHashMap.newKeySet();
     private final Queue<Supplier<List<Type>>> unread = new ConcurrentLinkedQueue<>();
-    private final Set<Class<?>> classes = ConcurrentHashMap.newKeySet();
+    private final AllowedSet classes = new AllowedSet();
     private final Implementations implementations = new Implementations();
 
     /** Adds types. They are read on first need, so an application that needs none starts no slower. */
@@ -36,7 +36,7 @@ public final class MethodClasses {
         // A supplier stays in the queue until its classes count, so a concurrent caller reads it, too.
         for (var types = unread.peek(); types != null; types = unread.peek()) {
             var declared = types.get();
-            classes.addAll(DeclaredTypes.ofMethods(declared));
+            classes.add(DeclaredTypes.ofMethods(declared), List.of());
             implementations.declare(declared);
             unread.remove(types);
         }
@@ -45,7 +45,7 @@ public final class MethodClasses {
     /** Returns the declared classes, and their subtypes that were found so far. */
     public Collection<Class<?>> all() {
         readDeclarations();
-        return Collections.unmodifiableSet(classes);
+        return classes.classes();
     }
 
     Implementations implementations() {
@@ -53,14 +53,16 @@ public final class MethodClasses {
         return implementations;
     }
 
-    boolean contains(Class<?> type) {
+    /** See {@link AllowedSet#dependencyOf}. */
+    @Nullable List<Class<?>> dependencyOf(Class<?> type) {
         readDeclarations();
-        if (!DeclaredTypes.isOfJdk(type)
-                && !Gadgets.contains(type)
-                && classes.stream().anyMatch(declared -> opens(declared, type))) {
-            classes.addAll(DeclaredTypes.ofMethods(List.of(type)));
+        var ofSupertype = DeclaredTypes.isOfJdk(type) || Gadgets.contains(type)
+                ? null
+                : classes.dependencyOfAny(declared -> opens(declared, type));
+        if (ofSupertype != null) {
+            classes.addSubtype(type, ofSupertype, DeclaredTypes.ofMethods(List.of(type)));
         }
-        return classes.contains(type);
+        return classes.dependencyOf(type);
     }
 
     private static boolean opens(Class<?> declared, Class<?> subtype) {

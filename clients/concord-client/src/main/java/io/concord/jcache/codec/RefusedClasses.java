@@ -4,16 +4,16 @@ import java.io.IOException;
 import java.io.ObjectOutputStream;
 import java.io.OutputStream;
 import java.io.Serializable;
+import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Writes an object to a null stream, to find all its classes that may not be written. */
 final class RefusedClasses extends ObjectOutputStream {
     private final AllowList allowed;
     private final boolean isKey;
-    private final Set<String> names = new TreeSet<>();
+    private final Set<Class<?>> classes = new HashSet<>();
 
     private RefusedClasses(AllowList allowed, boolean isKey) throws IOException {
         super(OutputStream.nullOutputStream());
@@ -23,18 +23,18 @@ final class RefusedClasses extends ObjectOutputStream {
     }
 
     /**
-     * Returns the names of these classes, as far as the object can be written.
+     * Returns these classes, as far as the object can be written.
      *
      * @param isKey whether the object is a key, whose classes need not be serializable
      */
-    static Set<String> in(Object object, AllowList allowed, boolean isKey) {
+    static Set<Class<?>> in(Object object, AllowList allowed, boolean isKey) {
         try (var out = new RefusedClasses(allowed, isKey)) {
             try {
                 out.writeObject(object);
             } catch (IOException | RuntimeException | StackOverflowError e) {
-                // The names that were found before the failure are returned.
+                // The classes that were found before the failure are returned.
             }
-            return out.names;
+            return out.classes;
         } catch (IOException e) {
             throw new IllegalStateException("writing to a null stream does not fail", e);
         }
@@ -74,7 +74,7 @@ final class RefusedClasses extends ObjectOutputStream {
     @Override
     protected void annotateClass(Class<?> type) {
         if (!allowed.allows(type)) {
-            names.add(AllowList.element(type).getName());
+            classes.add(AllowList.element(type));
         }
     }
 }

@@ -95,8 +95,9 @@ record Serial(AllowList allowed, ClassLoader loader, SerialSettings settings, Sh
         try {
             return CanonicalOutput.bytesOf(key, allowed, true, isRegular);
         } catch (IOException | RuntimeException | StackOverflowError e) {
-            var refused = e instanceof StackOverflowError ? Set.<String>of() : RefusedClasses.in(key, allowed, false);
-            throw unwritable("key", key, refused.isEmpty() ? message(e) : allowed.refusalOf(refused), e);
+            var refused = e instanceof StackOverflowError ? Set.<Class<?>>of() : RefusedClasses.in(key, allowed, false);
+            var reason = refused.isEmpty() ? e : allowed.refusalOf(refused);
+            throw unwritable("key", key, message(reason), reason);
         }
     }
 
@@ -178,11 +179,19 @@ record Serial(AllowList allowed, ClassLoader loader, SerialSettings settings, Sh
     /** Returns a copy without the allow-list. It must never be used to read. */
     Serial allowingAll() {
         return new Serial(
-                new AllowList(Object.class, settings.withFilter("*"), type -> false), loader, settings, shapes);
+                new AllowList(Object.class, settings.withFilter("*"), SharedPreset.off(), false),
+                loader,
+                settings,
+                shapes);
+    }
+
+    /** Returns a copy that also allows these classes. It must read only its own bytes. */
+    Serial assuming(Set<Class<?>> classes) {
+        return new Serial(new AllowList(allowed, classes), loader, settings, shapes);
     }
 
     /** Returns why the classes of a key are refused, all at once; empty if they are allowed. */
-    Optional<String> refusalOfKey(Object key) {
+    Optional<CacheException> refusalOfKey(Object key) {
         var refused = RefusedClasses.in(key, allowed, true);
         return refused.isEmpty() ? Optional.empty() : Optional.of(allowed.refusalOf(refused));
     }
@@ -190,7 +199,7 @@ record Serial(AllowList allowed, ClassLoader loader, SerialSettings settings, Sh
     /** Refuses a class whose objects the cache may not read. */
     void requireAllowed(Class<?> type) {
         if (!allowed.allows(type)) {
-            throw new CacheException(allowed.refusalOf(type));
+            throw allowed.refusalOf(type);
         }
     }
 
@@ -199,7 +208,7 @@ record Serial(AllowList allowed, ClassLoader loader, SerialSettings settings, Sh
         try {
             var type = Class.forName(name, false, loader);
             if (!allowed.allows(type)) {
-                throw new UndecodableException(allowed.refusalOf(type));
+                throw new UndecodableException(allowed.refusalOf(type).getMessage());
             }
             return type;
         } catch (ClassNotFoundException | LinkageError e) {

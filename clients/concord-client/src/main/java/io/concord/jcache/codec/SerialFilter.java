@@ -76,7 +76,9 @@ final class SerialFilter implements ObjectInputFilter {
         // The JDK also asks about objects that allowed ones put in their own place, such as the immutable lists of
         // libraries.
         var type = info.serialClass();
-        return type == null || !named.contains(type) || allowed.allows(type) ? null : allowed.refusalOf(type);
+        return type == null || !named.contains(type) || allowed.allows(type)
+                ? null
+                : allowed.refusalOf(type).getMessage();
     }
 
     private static String exceeded(String name, long value, long limit) {

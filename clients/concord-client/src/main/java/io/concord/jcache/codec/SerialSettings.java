@@ -15,9 +15,16 @@ import java.io.ObjectInputFilter;
  * @param bytesMax the maximum length of a stream in bytes
  * @param valueFormatProvider the class name of the {@link io.concord.jcache.api.ValueFormatProvider} to use; empty to use those
  *     that {@link java.util.ServiceLoader} finds
+ * @param ownFilter the filter without the patterns that a framework has added
  */
 public record SerialSettings(
-        String filter, int depthMax, int referencesMax, int arrayLengthMax, int bytesMax, String valueFormatProvider) {
+        String filter,
+        int depthMax,
+        int referencesMax,
+        int arrayLengthMax,
+        int bytesMax,
+        String valueFormatProvider,
+        String ownFilter) {
     private static final SerialSettings DEFAULTS =
             new SerialSettings("", 64, 1_000_000, 8 * 1024 * 1024, Limits.VALUE_BYTES_CEILING, "");
 
@@ -29,6 +36,16 @@ public record SerialSettings(
         parse(filter);
     }
 
+    public SerialSettings(
+            String filter,
+            int depthMax,
+            int referencesMax,
+            int arrayLengthMax,
+            int bytesMax,
+            String valueFormatProvider) {
+        this(filter, depthMax, referencesMax, arrayLengthMax, bytesMax, valueFormatProvider, filter);
+    }
+
     public static SerialSettings defaults() {
         return DEFAULTS;
     }
@@ -38,7 +55,16 @@ public record SerialSettings(
     }
 
     public SerialSettings withValueFormatProvider(String className) {
-        return new SerialSettings(filter, depthMax, referencesMax, arrayLengthMax, bytesMax, className);
+        return new SerialSettings(filter, depthMax, referencesMax, arrayLengthMax, bytesMax, className, ownFilter);
+    }
+
+    /** @param added the end of the filter, with its leading semicolon */
+    public SerialSettings withPatternsOfFramework(String added) {
+        var whole = ";" + filter;
+        var own = whole.endsWith(added)
+                ? whole.substring(0, whole.length() - added.length()).replaceFirst("^;+", "")
+                : filter;
+        return new SerialSettings(filter, depthMax, referencesMax, arrayLengthMax, bytesMax, valueFormatProvider, own);
     }
 
     /** Returns the configured filter; without one, a filter that leaves every class undecided. */

@@ -1,7 +1,9 @@
 package io.concord.jcache.codec;
 
-import java.util.Collection;
+import java.util.List;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The classes that {@code preset=shared} allows for a cache.
@@ -17,14 +19,28 @@ public record SharedPreset(MethodClasses classes, BooleanSupplier condition) {
         return condition.getAsBoolean();
     }
 
-    boolean declares(Class<?> type) {
-        return isOn() && classes.contains(type);
+    /** See {@link AllowedSet#dependencyOf}. */
+    @Nullable List<Class<?>> dependencyOf(Class<?> type) {
+        return isOn() ? classes.dependencyOf(type) : null;
     }
 
-    /** Returns whether an {@link ExtendedStream} may have this class, besides those that are allowed already. */
-    boolean extendsTo(Class<?> type, Collection<Class<?>> allowed) {
-        return isOn()
-                && (HibernateValues.isLazyForm(type)
-                        || classes.implementations().contains(type, allowed));
+    /** Returns whether the cache lacks the preset, and cached methods declare all these types. */
+    boolean wouldAllow(Set<Class<?>> types) {
+        if (isOn()) {
+            return false;
+        }
+        // One of the types can be a subtype that declares the others.
+        types.forEach(classes::dependencyOf);
+        return classes.all().containsAll(types);
+    }
+
+    /** Like {@link #dependencyOf}, for a class that only an {@link ExtendedStream} may have. */
+    @Nullable List<Class<?>> dependencyOfExtension(Class<?> type, AllowedSet allowed) {
+        if (!isOn()) {
+            return null;
+        }
+        return HibernateValues.isLazyForm(type)
+                ? List.of()
+                : classes.implementations().dependencyOf(type, allowed);
     }
 }

@@ -22,12 +22,12 @@ record TaggedValueCodec<V>(Class<V> type, Serial serial, long compressFromBytes,
 
     @Override
     public Value encode(V value) {
-        return compressed(uncompressed(value, null));
+        return compressed(advising(value, null));
     }
 
     @Override
     public Value encodeResult(V value, Type resultType) {
-        return compressed(RoundTrip.writing(value, () -> uncompressed(value, resultType)));
+        return compressed(RoundTrip.writing(value, () -> advising(value, resultType)));
     }
 
     private Value compressed(Value plain) {
@@ -37,6 +37,19 @@ record TaggedValueCodec<V>(Class<V> type, Serial serial, long compressFromBytes,
         }
         var packed = Compression.compress(plain.toByteArray());
         return packed.length + 1 < size ? tagged(COMPRESSED, packed) : plain;
+    }
+
+    /** Tries the advice of a refusal. If the value would fail again, the caller gets that reason instead. */
+    private Value advising(V value, @Nullable Type resultType) {
+        try {
+            return uncompressed(value, resultType);
+        } catch (CacheException e) {
+            if (e.getCause() instanceof RefusedClassesException refusal && refusal.hasRemedy()) {
+                new TaggedValueCodec<>(type, serial.assuming(refusal.classes), 0, roundTrip)
+                        .uncompressed(value, resultType);
+            }
+            throw e;
+        }
     }
 
     private Value uncompressed(V value, @Nullable Type resultType) {
@@ -60,7 +73,7 @@ record TaggedValueCodec<V>(Class<V> type, Serial serial, long compressFromBytes,
                     ? tagged(KeyTags.STRING, text.getBytes(StandardCharsets.UTF_8))
                     : tagged(KeyTags.ILL_FORMED_STRING, Texts.units(text));
         }
-        if (value instanceof Enum<?> constant) {
+        if (value instanceof Enum<?> constant && needsNoSubtype(constant.getDeclaringClass())) {
             return tagged(KeyTags.ENUM, Enums.text(constant, serial).getBytes(StandardCharsets.UTF_8));
         }
         boolean isBeanTree = BeanTree.isOne(value, serial.shapes());
@@ -69,6 +82,12 @@ record TaggedValueCodec<V>(Class<V> type, Serial serial, long compressFromBytes,
             roundTrip.requireEqual(value, () -> serial.copyOf(form), resultType);
         }
         return tagged(form.tag(), form.bytes());
+    }
+
+    /** Only a serialized object can name the subtypes on which its class depends. */
+    private boolean needsNoSubtype(Class<?> type) {
+        return serial.allowed().allows(type)
+                && serial.allowed().dependencyOf(type).isEmpty();
     }
 
     @Override

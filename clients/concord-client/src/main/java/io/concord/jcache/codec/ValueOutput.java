@@ -3,16 +3,16 @@ package io.concord.jcache.codec;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.Serializable;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.Set;
-import java.util.TreeSet;
 import javax.cache.CacheException;
 
 /** Writes a value by Java serialization, and its parts that are not serializable {@linkplain FieldsMark by their fields}. */
 final class ValueOutput extends CheckedOutput {
     private final Serial serial;
     private final IdentityHashMap<Object, FieldsMark> begun = new IdentityHashMap<>();
-    private final Set<String> refused = new TreeSet<>();
+    private final Set<Class<?>> refused = new HashSet<>();
     private boolean hasReplacements;
     private boolean hasLazyParts;
 
@@ -35,13 +35,13 @@ final class ValueOutput extends CheckedOutput {
 
     private void requireAllAllowed() {
         if (!refused.isEmpty()) {
-            throw new CacheException(serial.allowed().refusalOf(refused));
+            throw serial.allowed().refusalOf(refused);
         }
     }
 
     @Override
     void refuse(Class<?> type) {
-        refused.add(AllowList.element(type).getName());
+        refused.add(AllowList.element(type));
     }
 
     /** Returns whether the stream has objects that plain Java serialization cannot read. */
@@ -103,9 +103,21 @@ final class ValueOutput extends CheckedOutput {
             begun.put(object, mark);
             writeObject(new FieldsMark.Begin());
             writeObject(object.getClass());
+            requireAllowedSuperclasses(object.getClass());
             writeContent(object, shape);
         }
         return mark;
+    }
+
+    /** The reader checks them, although the stream need not name them. */
+    private void requireAllowedSuperclasses(Class<?> type) {
+        for (Class<?> each = type.getSuperclass();
+                each != null && Serializable.class.isAssignableFrom(each);
+                each = each.getSuperclass()) {
+            if (!serial.allowed().allows(each)) {
+                refuse(each);
+            }
+        }
     }
 
     private void writeContent(Object object, ValueShape shape) throws IOException, ReflectiveOperationException {

@@ -113,7 +113,7 @@ class LibraryValuesTest {
 
         assertThatThrownBy(() -> declaring(declared).decode(naming))
                 .isInstanceOf(UndecodableException.class)
-                .hasMessageContaining("serial-filter=" + closed.getName());
+                .hasMessageContaining(closed.getName() + " is not allowed");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.concord.cdi.internal;
 
+import io.concord.cache.adapter.FrameworkSettings;
 import io.concord.client.Concord;
 import io.concord.jcache.ConcordCachingProvider;
 import io.concord.jcache.api.ConcordCaches;
@@ -21,6 +22,7 @@ final class Connections {
         properties.putAll(Settings.ofClient());
         var filter = ClientKey.SERIAL_FILTER.key();
         properties.setProperty(filter, properties.getProperty(filter, "") + allowedClasses);
+        properties.setProperty(FrameworkSettings.ADDED_PATTERNS, allowedClasses);
 
         var manager = StreamSupport.stream(Caching.getCachingProviders().spliterator(), false)
                 .filter(ConcordCachingProvider.class::isInstance)

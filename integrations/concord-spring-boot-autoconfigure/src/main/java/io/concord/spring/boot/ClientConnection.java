@@ -51,6 +51,7 @@ record ClientConnection(
         var settings = settings();
         unknown.ofCaches().forEach(settings::putIfAbsent);
         settings.put(ConcordCaches.APPLICATION, application);
+        settings.put(FrameworkSettings.ADDED_PATTERNS, addedPatterns());
         return settings;
     }
 
@@ -80,15 +81,18 @@ record ClientConnection(
      * has none, the filter begins with a semicolon, so that the client puts those of its other sources there.
      */
     private Optional<String> filter() {
-        var filter = Objects.requireNonNullElse(properties.serialFilter(), "").strip()
-                + packages.stream()
+        var filter = Objects.requireNonNullElse(properties.serialFilter(), "").strip() + addedPatterns();
+        return filter.isEmpty() ? Optional.empty() : Optional.of(filter);
+    }
+
+    private String addedPatterns() {
+        return packages.stream()
                         .filter(name -> !name.isEmpty())
                         .map(name -> ";" + name + ".**")
                         .collect(Collectors.joining())
                 + (ClassUtils.isPresent(HibernateCaches.REGION_FACTORY, null)
                         ? ";" + FrameworkSettings.HIBERNATE_CLASSES
                         : "");
-        return filter.isEmpty() ? Optional.empty() : Optional.of(filter);
     }
 
     private static boolean isOfConnection(String key) {

@@ -1,5 +1,6 @@
 package io.concord.spring.session;
 
+import io.concord.jcache.codec.Gadgets;
 import java.io.InvalidObjectException;
 import java.io.ObjectInputFilter;
 import java.util.HashSet;
@@ -116,9 +117,18 @@ final class AllowedClasses {
             var type = info.serialClass();
             return type == null || isAllowed(type, info)
                     ? Status.ALLOWED
-                    : refused(type.getTypeName()
-                            + " is not allowed in sessions; allow it by concord.client.serial-filter="
-                            + type.getPackageName() + ".*, or without Spring Boot by setSerialFilter");
+                    : refused(type.getTypeName() + " is not allowed in sessions" + remedy(type));
+        }
+
+        private static String remedy(Class<?> type) {
+            if (Gadgets.contains(type)) {
+                return ", because attacks on Java serialization use it; store a record or a plain class instead";
+            }
+            var pattern = Gadgets.occurIn(type.getPackageName())
+                    ? type.getTypeName().replace("[]", "")
+                    : type.getPackageName() + ".*";
+            return "; allow it by concord.client.serial-filter=" + pattern
+                    + ", or without Spring Boot by setSerialFilter";
         }
 
         private boolean isAllowed(Class<?> type, FilterInfo info) {

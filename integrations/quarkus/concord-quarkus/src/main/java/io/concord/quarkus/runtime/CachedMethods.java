@@ -1,5 +1,6 @@
 package io.concord.quarkus.runtime;
 
+import io.concord.cache.adapter.AnnotatedTypes;
 import io.concord.cache.adapter.EngineCache;
 import io.concord.cache.adapter.EngineManager;
 import io.concord.cache.adapter.EvictingCall;
@@ -21,7 +22,6 @@ import jakarta.inject.Singleton;
 import jakarta.interceptor.InvocationContext;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
-import java.lang.reflect.ParameterizedType;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +31,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Carries out all cache annotations of a method. The superclass reads the annotations and computes the keys as Quarkus does. */
@@ -124,16 +123,9 @@ public class CachedMethods extends CacheInterceptor {
             if (!(cache instanceof QuarkusCache concord)) {
                 return new Reading(annotation, cache, null);
             }
-            var declared = method.getGenericReturnType();
-            var result = !isAsync()
-                    ? declared
-                    : declared instanceof ParameterizedType generic
-                            ? generic.getActualTypeArguments()[0]
-                            : Object.class;
             EngineManager.of(concord.entries.getCacheManager())
-                    .declareTypes(() -> Stream.concat(Stream.of(result), Stream.of(method.getGenericParameterTypes()))
-                            .toList());
-            var view = concord.direct.viewFor(result);
+                    .declareTypes(() -> AnnotatedTypes.of(method, Uni.class));
+            var view = concord.direct.viewFor(AnnotatedTypes.resultOf(method, Uni.class));
             return new Reading(
                     annotation,
                     cache,

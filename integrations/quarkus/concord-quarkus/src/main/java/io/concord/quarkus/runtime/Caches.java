@@ -1,5 +1,8 @@
 package io.concord.quarkus.runtime;
 
+import io.concord.cache.adapter.AnnotatedTypes;
+import io.concord.cache.adapter.EngineManager;
+import io.concord.cache.adapter.FrameworkSettings;
 import io.concord.cache.backend.Stages;
 import io.concord.jcache.ConcordCachingProvider;
 import io.concord.jcache.api.ConcordCaches;
@@ -8,12 +11,16 @@ import io.concord.settings.ConfigVariables;
 import io.quarkus.arc.Arc;
 import io.quarkus.cache.Cache;
 import io.quarkus.cache.CacheManager;
+import io.quarkus.cache.CacheResult;
 import io.quarkus.cache.runtime.CacheConfig;
 import io.quarkus.cache.runtime.CacheConfig.CaffeineConfig.CaffeineCacheConfig;
 import io.quarkus.cache.runtime.CacheManagerImpl;
 import io.quarkus.cache.runtime.caffeine.CaffeineCacheInfo;
 import io.quarkus.cache.runtime.caffeine.CaffeineCacheInfoBuilder;
 import io.smallrye.config.SmallRyeConfig;
+import io.smallrye.mutiny.Uni;
+import jakarta.enterprise.inject.Any;
+import jakarta.enterprise.inject.spi.Bean;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -51,9 +58,9 @@ public final class Caches implements AutoCloseable {
                 StreamSupport.stream(config.getConfigSources().spliterator(), false)
                         .map(source -> source::getValue)));
         var filter = ClientKey.SERIAL_FILTER.key();
-        settings.put(
-                filter,
-                config.getOptionalValue(filter, String.class).orElse("") + ";" + String.join(";", allowedClasses));
+        var added = ";" + String.join(";", allowedClasses);
+        settings.put(filter, config.getOptionalValue(filter, String.class).orElse("") + added);
+        settings.put(FrameworkSettings.ADDED_PATTERNS, added);
         settings.put(ConcordCaches.OWNER, "concord-quarkus");
         config.getOptionalValue("quarkus.application.name", String.class)
                 .ifPresent(name -> settings.put(ConcordCaches.APPLICATION, name));
@@ -73,6 +80,9 @@ public final class Caches implements AutoCloseable {
     CacheManager open(Set<String> names) {
         var caches = CaffeineCacheInfoBuilder.build(names, config.getConfigMapping(CacheConfig.class)).stream()
                 .collect(Collectors.toMap(info -> info.name, this::open));
+        var beans = Arc.container().beanManager().getBeans(Object.class, Any.Literal.INSTANCE);
+        var classes = beans.stream().<Class<?>>map(Bean::getBeanClass).toList();
+        EngineManager.of(manager).declareTypes(new AnnotatedTypes(classes, CacheResult.class, Uni.class));
         // A transaction that began before its cache was ready could not fill it.
         Stages.all(open, cache -> cache.engine.whenReadyOrLate().handle((ready, failure) -> true))
                 .toCompletableFuture()
