@@ -173,7 +173,7 @@ record CacheFactory(
                 new NamespaceOpening(
                         environment.connection(),
                         namespace,
-                        settings.ofSharedValues().eviction(),
+                        settings::ofSharedValues,
                         environment.caches().reopens()),
                 codecs.keys(configuration.keyType()),
                 codecs.values(configuration.valueType()),

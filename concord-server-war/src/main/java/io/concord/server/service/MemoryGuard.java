@@ -46,7 +46,7 @@ public final class MemoryGuard {
             + " % of the store's limit, with the writes under way, to leave room for"
             + " locks, sessions and configuration: ";
     private static final String KEPT_REMEDY =
-            "Evict entries, give the largest caches a time-to-live, set evictable=true for caches"
+            "Evict entries, set or shorten the time-to-live of the largest caches, set evictable=true for caches"
                     + " that may lose entries, or " + NodeChecks.MORE_MEMORY;
 
     private final LongSupplier usedBytes;

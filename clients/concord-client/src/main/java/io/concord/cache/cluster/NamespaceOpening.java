@@ -3,7 +3,6 @@ package io.concord.cache.cluster;
 import io.concord.cache.setup.CacheSetup;
 import io.concord.core.model.Namespace;
 import io.concord.core.protocol.ErrorCode;
-import io.concord.jcache.api.Eviction;
 import io.concord.jcache.api.RefusedException;
 import io.concord.spi.Failures;
 import io.concord.transport.StoreConnection;
@@ -16,6 +15,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +24,11 @@ import org.jspecify.annotations.Nullable;
  * created again only on request, or if the cache reopens itself.
  */
 public final class NamespaceOpening implements AutoCloseable {
+    /** Matches the server's refusal at a limit of the namespace, without its advice. A full store has the same code. */
+    private static final Pattern AT_LIMIT = Pattern.compile(".*the namespace is full[^;]*");
+
     private final OpeningRequest opening;
+    private final Supplier<CacheSetup> settings;
     private final Namespace namespace;
     private Attempt attempt = new Attempt(true);
     private volatile boolean open;
@@ -53,8 +57,10 @@ public final class NamespaceOpening implements AutoCloseable {
     }
 
     /** @param reopens whether an operation that finds the namespace deleted creates it again */
-    public NamespaceOpening(StoreConnection connection, Namespace namespace, Eviction eviction, boolean reopens) {
-        this.opening = new OpeningRequest(connection, namespace, eviction);
+    public NamespaceOpening(
+            StoreConnection connection, Namespace namespace, Supplier<CacheSetup> settings, boolean reopens) {
+        this.opening = new OpeningRequest(connection, namespace, settings.get().eviction());
+        this.settings = settings;
         this.reopens = reopens;
         this.namespace = namespace;
     }
@@ -253,6 +259,22 @@ public final class NamespaceOpening implements AutoCloseable {
                     ErrorCode.NAMESPACE_NOT_FOUND.code(),
                     "cache '" + namespace + "' was destroyed, by this or another JVM; close it and create it again");
         }
+        if (failure instanceof RefusedException full && OpeningRequest.isRefused(full, ErrorCode.STORAGE_FULL)) {
+            return withOwnAdvice(full);
+        }
         return failure instanceof RuntimeException known ? known : new CompletionException(failure);
+    }
+
+    /** The server advises an operator's command, because it does not know the application's properties. */
+    private RefusedException withOwnAdvice(RefusedException full) {
+        var fact = AT_LIMIT.matcher(String.valueOf(full.getMessage()));
+        var property = settings.get().evictableProperty();
+        if (!fact.lookingAt() || property.isEmpty()) {
+            return full;
+        }
+        return new RefusedException(
+                full.code(),
+                fact.group() + ". If cache '" + namespace + "' may drop entries to make room, set " + property.get()
+                        + "=true. Otherwise raise the limit, or evict entries");
     }
 }

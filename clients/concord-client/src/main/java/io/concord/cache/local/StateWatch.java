@@ -3,6 +3,7 @@ package io.concord.cache.local;
 import io.concord.cache.local.values.LeasedValues;
 import io.concord.cache.local.values.StateSigns;
 import io.concord.cache.objects.ValueDigest;
+import io.concord.cache.setup.CacheSetup;
 import io.concord.core.model.Key;
 import io.concord.core.model.Tags;
 import io.concord.core.operation.Invalidated.Slot;
@@ -24,7 +25,6 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,9 +33,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record StateWatch(LocalBackend entries) {
     static final String FACT = "has local values, but is used as shared state";
-
-    /** Spring Boot needs brackets around other names. */
-    private static final Pattern PLAIN_NAME = Pattern.compile("[\\w-]+");
 
     /** Other collections may be lazy, so that a test for emptiness would read the database. */
     private static final Set<Class<?>> PLAIN_COLLECTIONS = Set.of(
@@ -60,7 +57,7 @@ public record StateWatch(LocalBackend entries) {
     /** Returns the advice that ends each warning about state. */
     String remedy() {
         var name = entries.name();
-        var inBoot = PLAIN_NAME.matcher(name).matches() ? "." + name : "[" + name + "]";
+        var inBoot = CacheSetup.nameInBoot(name);
         return "If the cache holds state, such as counters, locks or one-time codes, set concord.cache.caches" + inBoot
                 + ".preset=shared, or without Spring Boot concord.client.caches." + name + ".preset=shared";
     }

@@ -4,11 +4,13 @@ import static io.concord.settings.CacheSetting.CONTENTS;
 import static io.concord.settings.CacheSetting.EVICTABLE;
 import static io.concord.settings.CacheSetting.MAX_ENTRIES;
 import static io.concord.settings.CacheSetting.MAX_SIZE;
+import static io.concord.settings.CacheSetting.PRESET;
 import static io.concord.settings.CacheSetting.PUT_AFTER_MISS;
 import static io.concord.settings.CacheSetting.TIME_TO_IDLE;
 import static io.concord.settings.CacheSetting.TIME_TO_LIVE;
 import static io.concord.settings.CacheSetting.VALUES;
 import static io.concord.settings.SettingSource.FRAMEWORK;
+import static io.concord.settings.SettingSource.ONE_CACHE;
 import static io.concord.settings.SettingValue.DEFAULT;
 
 import io.concord.cache.backend.Retention;
@@ -113,6 +115,30 @@ public final class CacheSetup {
     /** Returns the settings of the cache's namespace. */
     public Eviction eviction() {
         return new Eviction(sharedLimits.get(EVICTABLE), sharedLimits.get(MAX_ENTRIES), sharedLimits.get(MAX_SIZE));
+    }
+
+    /**
+     * Returns the property that makes this cache evictable, in the form of the application's own properties. Returns empty if the cache is
+     * evictable already, or must keep its entries.
+     */
+    public Optional<String> evictableProperty() {
+        if (sources.isIrreplaceable() || sharedLimits.get(EVICTABLE).orElse(false)) {
+            return Optional.empty();
+        }
+        // Boot's property misses a cache that Spring does not manage, and the client's property overrides it.
+        boolean usesBoot = (isFromBoot(MAX_ENTRIES) || isFromBoot(MAX_SIZE))
+                && sources.layer(ONE_CACHE).get(EVICTABLE).isEmpty();
+        var name = usesBoot || isFromBoot(PRESET) ? nameInBoot(sources.name()) : "." + sources.name();
+        return Optional.of((usesBoot ? "concord.cache.caches" : "concord.client.caches") + name + "." + EVICTABLE);
+    }
+
+    private boolean isFromBoot(CacheSetting<?> setting) {
+        return find(setting).origin().startsWith("concord.cache.");
+    }
+
+    /** Returns a cache's part of a property in Spring Boot, which needs brackets around unusual names. */
+    public static String nameInBoot(String cache) {
+        return cache.matches("[\\w-]+") ? "." + cache : "[" + cache + "]";
     }
 
     /** Returns whether the application has shared values with a preset, a size or {@code evictable}, and so expects no other limit. */

@@ -2,13 +2,16 @@ package io.concord.cache.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.concord.cache.setup.CacheSources;
+import io.concord.cache.setup.SetupResolver;
 import io.concord.core.model.Namespace;
 import io.concord.core.operation.DataOperation;
 import io.concord.core.operation.Reply;
 import io.concord.core.protocol.batch.BatchOperation;
 import io.concord.core.protocol.batch.BatchOutcome;
-import io.concord.jcache.api.Eviction;
 import io.concord.jcache.api.UnavailableException;
+import io.concord.settings.CacheOptions;
+import io.concord.settings.NearSettings;
 import io.concord.transport.StoreConnection;
 import io.concord.transport.WatchObserver;
 import java.util.ArrayList;
@@ -22,8 +25,11 @@ import org.junit.jupiter.api.Test;
 class NamespaceOpeningTest {
     private final List<CompletableFuture<Reply>> created = new ArrayList<>();
     private final List<Integer> submitted = new ArrayList<>();
-    private final NamespaceOpening opening =
-            new NamespaceOpening(new Creating(), Namespace.DEFAULT, Eviction.UNSET, false);
+    private final NamespaceOpening opening = new NamespaceOpening(
+            new Creating(),
+            Namespace.DEFAULT,
+            new SetupResolver(CacheSources.of("default", CacheOptions.STANDARD), NearSettings.STANDARD)::ofSharedValues,
+            false);
 
     @Test
     void waiting_operations_are_sent_in_order_and_before_later_ones() {

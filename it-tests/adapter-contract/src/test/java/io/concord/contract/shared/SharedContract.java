@@ -1,6 +1,7 @@
 package io.concord.contract.shared;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
@@ -130,6 +131,33 @@ abstract class SharedContract {
         assertThat(IntStream.range(100, 108)).allMatch(key -> (key + LARGE).equals(cache.read(key)));
         assertThat(cache.read("alice")).isEqualTo("tea");
         assertThat(cache.read("bob")).isEqualTo("coffee");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"max-entries=100", "max-size=100KB"})
+    final void a_full_cache_names_the_property_that_lets_all_puts_succeed(String limit) {
+        var full = start(limit, "time-to-live=1h");
+        assertThatThrownBy(() -> saveRows(full))
+                .hasMessageContainingAll("storage-full", "set concord.client.caches.prices.evictable=true.")
+                .message()
+                .doesNotContainPattern("time.to.live");
+
+        var advised = start(limit, "time-to-live=1h", "evictable=true");
+
+        assertThatNoException().isThrownBy(() -> saveRows(advised));
+    }
+
+    private static void saveRows(Instance cache) {
+        IntStream.range(0, 150).forEach(id -> cache.put(id, "x".repeat(1000)));
+    }
+
+    @Test
+    final void an_evictable_cache_does_not_advise_its_own_setting_for_an_entry_above_its_size() {
+        var cache = start("max-size=10KB", "evictable=true");
+
+        assertThatThrownBy(() -> cache.put("alice", LARGE))
+                .hasMessageContaining("never fits")
+                .hasMessageNotContaining("evictable=true");
     }
 
     @Test
