@@ -25,6 +25,7 @@ import io.concord.jcache.api.NearCacheStatistics;
 import io.concord.jcache.api.OnUnavailable;
 import io.concord.jcache.api.ResultMode;
 import io.concord.jcache.api.ResultPolicy;
+import io.concord.jcache.codec.KeyMismatches;
 import io.concord.jcache.codec.KeySpellings;
 import io.concord.jcache.codec.MethodClasses;
 import io.concord.settings.CacheSetting;
@@ -48,6 +49,7 @@ public final class CacheEngine {
     private final CacheEntries<?, ?> entries;
     private final SetupResolver settings;
     private final KeySpellings spellings;
+    private final KeyMismatches mismatches;
     private final LocalConnection localCaches;
     private final EvictionRetries evictionRetries;
     private final Availability.Connection waits;
@@ -67,6 +69,7 @@ public final class CacheEngine {
         this.entries = entries;
         this.settings = settings;
         this.spellings = new KeySpellings(declared::all);
+        this.mismatches = new KeyMismatches(settings.name());
         this.localCaches = localCaches;
         this.evictionRetries = evictionRetries;
         this.waits = waits;
@@ -110,7 +113,7 @@ public final class CacheEngine {
                 values,
                 new Loads(state),
                 setup,
-                new OtherSpellings(cluster, spellings));
+                new OtherSpellings(cluster, spellings, mismatches));
         return new EngineParts.Opened(new CacheFacade(parts, policy), parts.stores());
     }
 

@@ -213,7 +213,11 @@ final class CacheFacade implements EngineCache {
         if (found == null) {
             return awaitRead(key);
         }
-        return found == ABSENT ? watched(key, null) : found;
+        if (found != ABSENT) {
+            return found;
+        }
+        cache.spellings().noteRead(key);
+        return watched(key, null);
     }
 
     @Override
@@ -265,6 +269,7 @@ final class CacheFacade implements EngineCache {
     }
 
     private @Nullable Object loadAlone(EntrySlot slot, Supplier<Object> loader) {
+        cache.spellings().noteRead(slot.key());
         return cache.loads().loadAlone(call, slot, loader, entries().activity());
     }
 
@@ -523,6 +528,7 @@ final class CacheFacade implements EngineCache {
         try {
             var values = values();
             var slot = values.slotToCreate(key, steps(), call);
+            cache.spellings().notePut(key);
             Supplier<CompletionStage<FillResult>> write = () -> values.create(slot, value, tags, stamp);
             return (isLocal() && !state().availability.failsChanges()
                             ? rules().createOrLoad(slot, value, stamp, write)
@@ -535,6 +541,7 @@ final class CacheFacade implements EngineCache {
 
     @Override
     public CompletionStage<Boolean> evict(Object key) {
+        cache.spellings().noteEviction(key);
         return values().evict(
                         key,
                         () -> change(

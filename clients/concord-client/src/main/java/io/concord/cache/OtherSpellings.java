@@ -7,7 +7,9 @@ import io.concord.cache.cluster.WriteResult;
 import io.concord.core.model.Key;
 import io.concord.core.model.Precondition;
 import io.concord.core.protocol.ErrorCode;
+import io.concord.jcache.codec.KeyMismatches;
 import io.concord.jcache.codec.KeySpellings;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -16,18 +18,31 @@ import java.util.function.Supplier;
 /**
  * Removes the entries whose keys have the same text as a changed key but another type, such as {@code "7"} for {@code 7L}. It applies only
  * with {@code preset=shared}, see {@link KeySpellings}. An eviction removes them all. A put removes only loads, because a released program may
- * use {@code 7L} and {@code "7"} for different puts.
+ * use {@code 7L} and {@code "7"} for different puts. In each kind of cache, {@link KeyMismatches} warns of an eviction that misses such an entry.
  */
-record OtherSpellings(ClusterBackend cluster, KeySpellings spellings) {
+record OtherSpellings(ClusterBackend cluster, KeySpellings spellings, KeyMismatches mismatches) {
     /** Excludes a cache with a {@code CacheWriter}, because these removals would bypass it. */
     private boolean apply() {
         return cluster.retention().sparesPuts() && !cluster.integration().hasWriter();
     }
 
+    /** A hit in memory need not call this. */
     void noteRead(Object key) {
+        mismatches.noteRead(key);
         if (apply()) {
             spellings.noteRead(key);
         }
+    }
+
+    /** The reads of a local put can all be hits, which {@link #noteRead} never sees. */
+    void notePut(Object key) {
+        if (!apply()) {
+            mismatches.noteUse(key);
+        }
+    }
+
+    void noteEviction(Object key) {
+        mismatches.noteEviction(key, () -> apply() ? spellings.all(key) : List.of());
     }
 
     /** Each name costs a write. So a put considers only the types of keys that this instance has read. */
@@ -41,6 +56,9 @@ record OtherSpellings(ClusterBackend cluster, KeySpellings spellings) {
     /** Sends a change and these removals in one request. Completes with whether any of them has found an entry. */
     CompletionStage<Boolean> removeWith(
             TransactionalCall call, Object key, boolean isPut, Supplier<CompletionStage<Boolean>> change) {
+        if (isPut) {
+            notePut(key);
+        }
         var names = names(key, isPut);
         if (names.isEmpty()) {
             return change.get();

@@ -1,18 +1,25 @@
 package io.concord.contract.shared;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.cache.interceptor.SimpleKey;
 
 /** The further rules for cached methods. One method of the application must declare {@link TimeUnit}. */
 abstract class MethodContract extends SharedContract {
     private static final UUID ID = UUID.fromString("5f0c2a9e-7b1d-4c3a-9e55-0a1b2c3d4e5f");
+    private static final LocalDate DAY = LocalDate.of(2027, 1, 4);
 
     @Test
     final void an_eviction_reaches_the_keys_with_the_same_text() {
@@ -35,6 +42,67 @@ abstract class MethodContract extends SharedContract {
                         .containsOnly("old");
             }
         }
+    }
+
+    record OrderId(long number) {
+        @Override
+        public String toString() {
+            return Long.toString(number);
+        }
+    }
+
+    static List<Arguments> mismatches() {
+        return List.of(
+                arguments("2027-01-04", DAY, "java.lang.String", "java.time.LocalDate"),
+                arguments(7L, new OrderId(7), "java.lang.Long", "OrderId"),
+                arguments(new OrderId(7), 7L, "OrderId", "java.lang.Long"),
+                arguments(7L, BigDecimal.valueOf(7), "java.lang.Long", "java.math.BigDecimal"),
+                arguments("7", new SimpleKey(7L), "java.lang.String", "SimpleKey(java.lang.Long)"),
+                arguments(new SimpleKey(1, "2027-01-04"), new SimpleKey(1, DAY), "String)", "LocalDate)"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("mismatches")
+    final void an_eviction_that_misses_because_of_its_type_is_logged_once(
+            Object read, Object evicted, String readType, String evictedType) {
+        var cache = start();
+        cache.load(read);
+
+        cache.evict(evicted);
+        cache.evict(evicted);
+
+        assertThat(warnings.about(CACHE))
+                .singleElement()
+                .asString()
+                .containsSubsequence("evicts a key", evictedType, "but reads", readType);
+    }
+
+    @Test
+    final void an_eviction_that_reaches_the_type_of_the_reads_is_not_logged() {
+        var cache = start();
+        cache.load(7L);
+
+        for (var evicted : List.of(7, "7", '7', BigInteger.valueOf(7))) {
+            cache.put(7L, "stale");
+            cache.evict(evicted);
+            assertThat(cache.read(7L)).isEqualTo("old");
+        }
+
+        assertThat(warnings.about(CACHE)).isEmpty();
+    }
+
+    @Test
+    final void a_cache_with_several_types_of_keys_gets_no_warning() {
+        var cache = start();
+
+        cache.evict(DAY);
+        cache.load("alice");
+        cache.evict(DAY);
+        cache.load(DAY.toString());
+        cache.load(DAY);
+        cache.evict(DAY);
+
+        assertThat(warnings.about(CACHE)).isEmpty();
     }
 
     @Test
