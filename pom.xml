@@ -127,10 +127,10 @@
     <bucket4j.version>8.21.0</bucket4j.version>
     <picocli.version>4.7.7</picocli.version>
     <java-diff-utils.version>4.12</java-diff-utils.version>
-    <nimbus-jose-jwt.version>10.10</nimbus-jose-jwt.version>
+    <nimbus-jose-jwt.version>10.11.1</nimbus-jose-jwt.version>
     <!-- The container of the embedded server. -->
-    <embedded.tomcat.version>11.0.29</embedded.tomcat.version>
-    <embedded.resteasy.version>7.0.6.Final</embedded.resteasy.version>
+    <embedded.tomcat.version>11.0.30</embedded.tomcat.version>
+    <embedded.resteasy.version>7.0.7.Final</embedded.resteasy.version>
     <bouncycastle.version>1.87</bouncycastle.version>
 
     <junit.version>6.1.3</junit.version>
@@ -144,7 +144,7 @@
     <quarkus.hibernate-jcache.version>7.2.12.Final</quarkus.hibernate-jcache.version>
     <hamcrest.version>1.3</hamcrest.version>
     <dnsjava.version>3.6.3</dnsjava.version>
-    <parsson.version>1.1.7</parsson.version>
+    <parsson.version>1.1.9</parsson.version>
     <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.3.0</awaitility.version>
     <json-schema-validator.version>3.0.9</json-schema-validator.version>

@@ -18,4 +18,4 @@ updates:
   - package-ecosystem: github-actions
     directories: [/, /.github/actions/setup]
     schedule:
-      interval: monthly
+      interval: weekly

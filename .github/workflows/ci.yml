@@ -28,3 +28,19 @@ jobs:
             **/target/*-reports
             .mvn/verify.log
           include-hidden-files: true
+  newer-java:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 45
+    strategy:
+      fail-fast: false
+      matrix:
+        java: ['21', '25']
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0
+          persist-credentials: false
+      - uses: ./.github/actions/setup
+        with:
+          java: ${{ matrix.java }}
+      - run: ./mvnw verify

@@ -8,6 +8,7 @@ import jakarta.json.JsonException;
 import jakarta.json.JsonReaderFactory;
 import jakarta.json.JsonValue;
 import jakarta.json.stream.JsonLocation;
+import jakarta.json.stream.JsonParserFactory;
 import jakarta.json.stream.JsonParsingException;
 import java.io.StringReader;
 import java.math.BigDecimal;
@@ -16,9 +17,14 @@ import java.util.Optional;
 
 /** Parses text that may be JSON. */
 public final class JsonText {
+    /** The limits of requests and values apply before the parser, and can be above its own. */
+    private static final String LENGTH_MAX = "org.eclipse.parsson.maxParsingLimit";
+
+    private static final JsonParserFactory PARSERS = JSON.createParserFactory(Map.of(LENGTH_MAX, Integer.MAX_VALUE));
+
     /** Refuses objects that have a name twice, but ignores what comes after the value. */
     private static final JsonReaderFactory UNIQUE =
-            JSON.createReaderFactory(Map.of(JsonConfig.KEY_STRATEGY, JsonConfig.KeyStrategy.NONE));
+            JSON.createReaderFactory(Map.of(JsonConfig.KEY_STRATEGY, JsonConfig.KeyStrategy.NONE, LENGTH_MAX, Integer.MAX_VALUE));
 
     /** jq and serde stop at 128 levels, and an answer adds its own. */
     private static final int EMBEDDED_DEPTH_MAX = 100;
@@ -34,7 +40,7 @@ public final class JsonText {
     /** Returns the value; empty if the text is not JSON (RFC 8259), is nested too deeply, or has too long a number. */
     static Optional<JsonValue> parse(String text) {
         // Not with a JsonReader, which ignores what comes after the value.
-        try (var parser = JSON.createParser(new StringReader(text))) {
+        try (var parser = PARSERS.createParser(new StringReader(text))) {
             parser.next();
             var value = parser.getValue();
             return parser.hasNext() ? Optional.empty() : Optional.of(value);
@@ -46,7 +52,7 @@ public final class JsonText {
 
     /** Returns the place from which on the text is not JSON; empty if the parser does not know it. */
     public static Optional<JsonLocation> error(String text) {
-        try (var parser = JSON.createParser(new StringReader(text))) {
+        try (var parser = PARSERS.createParser(new StringReader(text))) {
             while (parser.hasNext()) {
                 parser.next();
             }
@@ -83,7 +89,7 @@ public final class JsonText {
      * to stay well within the limits of common parsers. It must not have a lone surrogate either, which is lost in UTF-8.
      */
     public static boolean isEmbeddable(String text) {
-        try (var parser = JSON.createParser(new StringReader(text))) {
+        try (var parser = PARSERS.createParser(new StringReader(text))) {
             int depth = 0;
             boolean fits = parser.hasNext();
             while (fits && parser.hasNext()) {

@@ -23,7 +23,8 @@ final class JsonTokens {
     /** Looking for the provider takes longer than parsing a line. */
     static final JsonProvider JSON = JsonProvider.provider();
 
-    private static final JsonParserFactory PARSERS = JSON.createParserFactory(Map.of());
+    /** An export can be longer than the parser's default limit, and only one token of it is in memory. */
+    private static final JsonParserFactory PARSERS = JSON.createParserFactory(Map.of("org.eclipse.parsson.maxParsingLimit", Integer.MAX_VALUE));
 
     /** The parser itself fails at the next level. */
     private static final int DEPTH_MAX = NodeLimits.JSON_DEPTH_MAX;
