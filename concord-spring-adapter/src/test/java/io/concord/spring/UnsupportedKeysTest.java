@@ -76,7 +76,7 @@ class UnsupportedKeysTest {
             assertThat(log.lines())
                     .singleElement()
                     .asString()
-                    .contains("concord.client.serial-filter=io.concord.spring.Fallback");
+                    .contains("concord.client.serial-filter=io.concord.spring.Fallback", "This call was an eviction");
         }
     }
 

@@ -395,7 +395,12 @@ final class CacheFacade implements EngineCache {
                                 + ". Use a text, a number or a record as its key",
                         e));
             }
-            return evictAll(key, entries().namesToEvict(key)).thenCompose(evicted -> CompletableFuture.failedFuture(e));
+            var failure = value != null
+                    ? e
+                    : new UnsupportedKeyException(
+                            e.getMessage() + ". This call was an eviction, so first check that it has the key of the cached method",
+                            e);
+            return evictAll(key, entries().namesToEvict(key)).thenCompose(evicted -> CompletableFuture.failedFuture(failure));
         }
     }
 

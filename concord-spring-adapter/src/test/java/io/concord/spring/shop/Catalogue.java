@@ -42,6 +42,9 @@ public class Catalogue {
         private static final long serialVersionUID = 1;
 
         private final String name;
+
+        // Justification: the list of a test is serializable.
+        @SuppressWarnings("serial")
         private final List<String> parts;
 
         public Product(String name, List<String> parts) {
