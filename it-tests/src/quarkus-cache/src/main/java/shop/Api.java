@@ -201,6 +201,7 @@ public class Api {
                                         Uni.createFrom().item("second"))
                                 .iterator());
             case "drop-on-worker" -> prices.dropOnWorker(id).replaceWith("done");
+            case "put-on-worker" -> prices.putOnWorker(id);
             case "drop" -> prices.dropAsync(id).replaceWith("done");
             default -> throw new NotFoundException(step);
         };

@@ -127,6 +127,12 @@ public class Prices {
         return Uni.createFrom().voidItem().runSubscriptionOn(Infrastructure.getDefaultWorkerPool());
     }
 
+    @CacheInvalidate(cacheName = "async")
+    @CacheResult(cacheName = "async")
+    public Uni<String> putOnWorker(String id) {
+        return Uni.createFrom().item("done").runSubscriptionOn(Infrastructure.getDefaultWorkerPool());
+    }
+
     /** The build warns of this method. */
     @CacheInvalidate(cacheName = "async")
     public Future<?> dropUnseen(String id) {

@@ -234,9 +234,10 @@ abstract class QuarkusContract {
         assertThat(call(reader, "uni/get?v=carol")).endsWith("/carol/loop carol/loop");
     }
 
-    @Test
-    void the_caller_of_an_evicting_uni_continues_on_the_worker_that_has_ended_it() {
-        assertThat(call(writer, "uni/drop-on-worker?v=bob")).isEqualTo("done bob/worker");
+    @ParameterizedTest
+    @ValueSource(strings = {"drop", "put"})
+    void the_caller_of_an_evicting_uni_continues_on_the_worker_that_has_ended_it(String change) {
+        assertThat(call(writer, "uni/" + change + "-on-worker?v=bob")).isEqualTo("done bob/worker");
     }
 
     @Test

@@ -37,6 +37,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -521,7 +522,14 @@ final class CacheFacade implements EngineCache {
 
     @Override
     public CompletionStage<?> putResult(Object key, Object result, long stamp) {
-        return putting(key, result, slot -> rules().putResult(slot, result, stamp));
+        if (isLocal()) {
+            return putting(key, result, slot -> rules().putLocalResult(slot, result, stamp));
+        }
+        try {
+            return rules().putSharedResult(values().slot(key, steps(), call), result, stamp);
+        } catch (UnsupportedKeyException reportedByEviction) {
+            return Stages.DONE;
+        }
     }
 
     @Override
@@ -546,13 +554,17 @@ final class CacheFacade implements EngineCache {
 
     @Override
     public CompletionStage<Boolean> evict(Object key) {
+        return evict(key, slot -> rules().evict(slot));
+    }
+
+    @Override
+    public CompletionStage<Boolean> evictForResult(Object key, AtomicLong stamp) {
+        return evict(key, slot -> rules().evictForResult(slot, stamp));
+    }
+
+    private CompletionStage<Boolean> evict(Object key, Function<EntrySlot, CompletionStage<Boolean>> eviction) {
         cache.spellings().noteEviction(key);
-        return values().evict(
-                        key,
-                        () -> change(
-                                key,
-                                null,
-                                slot -> cache.spellings().removeWith(rules(), key, false, () -> rules().evict(slot))));
+        return values().evict(key, () -> change(key, null, slot -> cache.spellings().removeWith(rules(), key, false, () -> eviction.apply(slot))));
     }
 
     @Override

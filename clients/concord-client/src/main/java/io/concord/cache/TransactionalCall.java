@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -88,7 +89,7 @@ public record TransactionalCall(
     CompletionStage<@Nullable Object> readOwn(ChangeSet.Own own, EntrySlot slot) {
         var load =
                 own.load() != null || own.isChanged() ? own.load() : SessionLoads.find(sessions.session(), cache, slot);
-        if (own.isChanged() && own.put() == null && (load == null || retention().sparesPuts())) {
+        if (own.isChanged() && (retention().sparesPuts() || (own.put() == null && load == null))) {
             // The answer also brings the stamp that the private load needs.
             return cache.read(slot, slot::readPut)
                     .thenCompose(read -> read.value() != null && retention().sparesPuts()
@@ -272,34 +273,37 @@ public record TransactionalCall(
         return submit(put);
     }
 
-    /** See {@link io.concord.cache.adapter.EngineCache#putResult}. A local put already waits for the commit, and keeps the object itself. */
-    CompletionStage<?> putResult(EntrySlot slot, Object result, long stamp) {
+    /** See {@link io.concord.cache.adapter.EngineCache#evictForResult}. */
+    CompletionStage<Boolean> evictForResult(EntrySlot slot, AtomicLong stamp) {
+        return submit(CacheChange.evicting(cache, slot.scope(), () -> slot.removeForResult(stamp)));
+    }
+
+    /** A local put waits for the commit, and keeps the object itself. The put of a suspended transaction would not wait. */
+    CompletionStage<?> putLocalResult(EntrySlot slot, Object result, long stamp) {
         var transaction = call.transaction();
-        if (cache.store.isLocal()) {
-            // The put of a suspended transaction would act before the commit.
-            return transaction != null && Suspensions.include(transaction)
-                    ? evict(slot)
-                    : put(slot, result, Set.of(), stamp);
+        return transaction != null && Suspensions.include(transaction) ? evict(slot) : put(slot, result, Set.of(), stamp);
+    }
+
+    /** The result takes the place of its method's eviction in the transaction. Without a valid stamp, that eviction stays. */
+    CompletionStage<?> putSharedResult(EntrySlot slot, Object result, long stamp) {
+        var transaction = call.transaction();
+        if (stamp == Put.CHANGED || stamp == Put.ANY_TIME || transaction == null || hasFailed(transaction)) {
+            return Stages.DONE;
         }
-        if (transaction == null || hasFailed(transaction) || !cache.store.allowsDelay()) {
-            return evict(slot);
-        }
-        Held held;
+        CacheChange put;
         try {
-            held = slot.holdResult(result, allTags(slot, result, Set.of()));
+            put = CacheChange.putting(cache, slot.scope(), slot.holdResult(result, allTags(slot, result, Set.of())), stamp);
         } catch (RuntimeException e) {
             cache.notStored(e);
-            return evict(slot);
+            return Stages.DONE;
         }
-        long ofOwnChange = transaction.isolates() ? 0 : ChangeSet.stampOfOwnChange(transaction, cache, slot.scope());
-        var put = CacheChange.putting(cache, slot.scope(), held, Math.max(stamp, ofOwnChange));
         if (transaction.defers() && !retention().evictionsActAtOnce() && !Suspensions.include(transaction)) {
             return submit(put);
         }
         put.isSent = true;
         put.isPrivate = transaction.isolates();
         record(transaction, put);
-        return cache.changeOrPostpone(slot.scope(), put::evict);
+        return Stages.DONE;
     }
 
     private Retention retention() {

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -100,7 +101,15 @@ public interface EngineCache extends CachedResults {
     void returned(Object key, @Nullable Object result, long stamp);
 
     /**
-     * Evicts a key, and stores the result of the evicting method when the call's transaction has committed. A shared result counts as a
+     * Like {@link #evict}, for a shared key under which {@link #putResult} will follow. A plain eviction would hide the changes by others.
+     *
+     * @param stamp has the age of the method's data, or {@code Put.ANY_TIME}. Once the eviction is sent, it has the stamp of that eviction, or
+     *     {@code Put.CHANGED} if the key had another change
+     */
+    CompletionStage<Boolean> evictForResult(Object key, AtomicLong stamp);
+
+    /**
+     * Stores the result of a method that has evicted its key, when the call's transaction has committed. A shared result counts as a
      * load. It is serialized after the commit, which can change an entity's version.
      *
      * @param stamp the result is not stored if the key has another change after it

@@ -4,7 +4,10 @@ import io.concord.cache.backend.Stages;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CacheTransaction.Outcome;
 import io.concord.jcache.api.CallContext;
+import io.concord.cache.backend.Backend.Put;
 import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -21,6 +24,9 @@ public final class EvictingCall {
 
     private final CacheTransaction own = new CacheTransaction();
     private final List<CacheTransaction> transactions;
+
+    /** See {@link EngineCache#evictForResult}. Without that eviction, no shared result is stored. */
+    private volatile AtomicLong ofSharedResult = new AtomicLong(Put.CHANGED);
 
     /** @param isAsync whether the method's work can outlast its transaction */
     public EvictingCall(@Nullable CacheTransaction ofDatabase, boolean isAsync) {
@@ -40,36 +46,29 @@ public final class EvictingCall {
                         .thenApply(done -> true));
     }
 
-    /**
-     * Like {@link #evict}, for the key under which the method's result will be stored. In a database transaction, the result evicts the key
-     * itself. An earlier eviction would hide the changes by others since the start of the transaction.
-     */
+    /** Like {@link #evict}, for the key under which the method's result will be stored. */
     public CompletionStage<?> evictBeforeResult(PlainDirectCache cache, Object key) {
-        if (!transactions.contains(own)) {
-            return Stages.DONE;
+        if (cache.engine().isLocal() || transactions.size() > 1) {
+            return evict(cache, key);
         }
-        // The answer to a shared eviction has no stamp. Without a new one, the result would count as older than its own
-        // eviction.
-        var evicted = evict(cache, key);
-        return cache.engine().isLocal()
-                ? evicted
-                : evicted.thenCompose(done -> cache.engine().refreshStamp());
+        // The age of the request's session would refuse each result for a key that a long job has changed.
+        var began = transactions.contains(own) ? OptionalLong.empty() : cache.oldestData();
+        var stamp = new AtomicLong(began.isPresent() ? cache.engine().stampAt(began.getAsLong()) : Put.ANY_TIME);
+        ofSharedResult = stamp;
+        return cache.changeAsync(transactions.get(0), view -> view.evictForResult(key, stamp));
     }
 
-    /**
-     * Call this just before a method that evicts a key and caches its result there. The returned step takes that result, or null after
-     * an exception. See {@link EngineCache#putResult}.
-     */
-    public Function<@Nullable Object, CompletionStage<?>> awaitResult(PlainDirectCache cache, Object key) {
-        // The age of the request's session would refuse each result for a key that a long job has changed.
+    /** Call this just before a method that evicts a key and caches its result there. Returns the step that takes that result. */
+    public Function<Object, CompletionStage<?>> awaitResult(PlainDirectCache cache, Object key) {
         var ofDatabase = cache.transaction();
-        var put = PendingPut.ofMethod(
-                ofDatabase == null ? new CallContext() {} : new CallContext.Fixed(cache, ofDatabase));
-        return result -> result == null
-                ? evict(cache, key)
-                : cache.changeAsync(
-                        transactions.get(0),
-                        view -> cache.tolerating(view, put.startAsResult(view, key, result), RuntimeException.class));
+        var put = PendingPut.ofMethod(ofDatabase == null ? new CallContext() {} : new CallContext.Fixed(cache, ofDatabase));
+        var stamp = ofSharedResult;
+        return result -> cache.changeAsync(
+                transactions.get(0),
+                view -> cache.tolerating(
+                        view,
+                        view.isLocal() ? put.startAsResult(view, key, result) : view.putResult(key, result, stamp.get()),
+                        RuntimeException.class));
     }
 
     /** Runs the part of the method that stays on this thread. */

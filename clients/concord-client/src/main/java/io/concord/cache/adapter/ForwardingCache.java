@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -56,6 +57,11 @@ public class ForwardingCache implements EngineCache {
     @Override
     public Retention retention() {
         return engine != null ? engine.retention() : target.keepsEntries() ? Retention.ENTRIES : Retention.NONE;
+    }
+
+    @Override
+    public CompletionStage<Boolean> evictForResult(Object key, AtomicLong stamp) {
+        return engine != null ? engine.evictForResult(key, stamp) : target.evict(key);
     }
 
     @Override

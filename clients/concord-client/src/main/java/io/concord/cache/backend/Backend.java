@@ -4,6 +4,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /** The interface through which the engine reaches one cache's entries, the cluster and the clock. No method blocks. */
@@ -210,6 +211,12 @@ public interface Backend extends Relay.Store {
         /** Like {@link #read}, but misses a loaded value. Only a cache with {@link Retention#PUTS} can tell a put. */
         default CompletionStage<ReadResult> readPut() {
             return read().thenApply(ignored -> new ReadResult(null, LoadOwner.UNDECIDED));
+        }
+
+        /** Like {@link #remove}, and replaces a stamp as {@link Put#evict} does. */
+        default CompletionStage<Boolean> removeForResult(AtomicLong stamp) {
+            stamp.set(Put.CHANGED);
+            return remove();
         }
 
         /** Like {@link #hold}, for a value that is stored as a load, in the state that it has then. */

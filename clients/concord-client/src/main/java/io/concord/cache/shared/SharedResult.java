@@ -7,15 +7,11 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The result of a method that evicts its key, while it waits for the commit. Its first eviction is the application's own, and also removes a
- * put. The later evictions spare a put that has come meanwhile. Thread-safe.
- */
+/** The result of a method that has evicted its key, while it waits for the commit. */
 final class SharedResult implements Held {
     private final SharedSlot slot;
     private final Object result;
     private final Held copy;
-    private volatile boolean hasEvicted;
 
     /** @param copy answers the reads of the method's own transaction */
     SharedResult(SharedSlot slot, Object result, Held copy) {
@@ -39,10 +35,10 @@ final class SharedResult implements Held {
         return copy.isUnchangedSince(stamp);
     }
 
+    /** With {@code preset=shared}, it spares a put that has come before the commit. */
     @Override
     public CompletionStage<Long> evict(long since) {
-        if (!hasEvicted || since == ANY_TIME) {
-            hasEvicted = true;
+        if (since == ANY_TIME || !slot.cluster().retention().sparesPuts()) {
             return invalidate(since);
         }
         return isUnchangedSince(since)

@@ -1,5 +1,9 @@
 package io.concord.cache.shared;
 
+import static io.concord.cache.backend.Backend.Put.ANY_TIME;
+import static io.concord.cache.backend.Backend.Put.CHANGED;
+
+import java.util.concurrent.atomic.AtomicLong;
 import io.concord.cache.backend.Backend.EntrySlot;
 import io.concord.cache.backend.Backend.FillResult;
 import io.concord.cache.backend.Backend.Held;
@@ -266,6 +270,18 @@ public record SharedSlot(
                                         : fill(value, content, stamp, true));
             }
         };
+    }
+
+    /** The creation of the cache does not count as a change. Below format level 4, the cluster tells no stamp. */
+    @Override
+    public CompletionStage<Boolean> removeForResult(AtomicLong stamp) {
+        long since = stamp.getAndSet(CHANGED);
+        return cluster.whenOpen()
+                .thenCompose(open -> cluster.requests().evict(name, Math.max(since, cluster.createdStamp())))
+                .thenApply(evicted -> {
+                    stamp.set(evicted.unchanged() || since == ANY_TIME ? evicted.stamp() : CHANGED);
+                    return evicted.existed();
+                });
     }
 
     @Override

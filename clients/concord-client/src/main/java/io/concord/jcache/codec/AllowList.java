@@ -106,8 +106,7 @@ final class AllowList {
 
     /** Returns whether the configured filter rejects this, because of a class or one of the filter's own limits. */
     boolean rejects(ObjectInputFilter.FilterInfo info) {
-        return patterns.checkInput(info) == Status.REJECTED
-                && (info.serialClass() == null || !assumed.contains(element(info.serialClass())));
+        return patterns.checkInput(info) == Status.REJECTED;
     }
 
     RefusedClassesException refusalOf(Class<?> type) {

@@ -1,5 +1,6 @@
 package io.concord.jcache.codec;
 
+import java.io.DataInput;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InvalidClassException;
@@ -38,7 +39,7 @@ class FilteredInput extends ObjectInputStream {
 
     @Override
     protected Class<?> resolveClass(ObjectStreamClass description) throws IOException, ClassNotFoundException {
-        meetSubtypes();
+        meetSubtypes(this, allowed, loader);
         var primitive = PRIMITIVES.get(description.getName());
         var type = primitive != null ? primitive : Class.forName(description.getName(), false, loader);
         filter.named(type);
@@ -49,7 +50,7 @@ class FilteredInput extends ObjectInputStream {
     @SuppressWarnings(
             "deprecation") // Only this method returns the class without a handler, which the stream has later.
     protected Class<?> resolveProxyClass(String[] interfaces) throws IOException, ClassNotFoundException {
-        meetSubtypes();
+        meetSubtypes(this, allowed, loader);
         var resolved = new Class<?>[interfaces.length];
         for (int i = 0; i < interfaces.length; i++) {
             resolved[i] = Class.forName(interfaces[i], false, loader);
@@ -63,9 +64,9 @@ class FilteredInput extends ObjectInputStream {
     }
 
     /** Reads the annotation of a class, see {@link CheckedOutput#nameSubtypes}. It creates no object, and initializes no class. */
-    private void meetSubtypes() throws IOException {
-        while (read() == CheckedOutput.SUBTYPE) {
-            var name = readUTF();
+    static <T extends InputStream & DataInput> void meetSubtypes(T annotation, AllowList allowed, ClassLoader loader) throws IOException {
+        while (annotation.read() == CheckedOutput.SUBTYPE) {
+            var name = annotation.readUTF();
             try {
                 allowed.meet(Class.forName(name, false, loader));
             } catch (ClassNotFoundException | LinkageError e) {

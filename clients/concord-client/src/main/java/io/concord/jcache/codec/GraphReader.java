@@ -23,6 +23,7 @@ import io.concord.jcache.codec.StreamGraph.Item;
 import io.concord.jcache.codec.StreamGraph.Text;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.StreamCorruptedException;
 import java.nio.ByteBuffer;
@@ -117,7 +118,9 @@ final class GraphReader {
         for (int i = 0; i < count; i++) {
             fields.add(slot(description));
         }
+        int annotation = description.pieces.size();
         customData(description);
+        meetSubtypes(description.pieces.subList(annotation, description.pieces.size()));
         var parent = item();
         description.pieces.add(parent);
         var name = decoded(encodedName);
@@ -131,6 +134,18 @@ final class GraphReader {
         isAdapted |= uid.getLong(0) != type.uid();
         description.type = type;
         return description;
+    }
+
+    /** The adapted stream loses the annotation of a class that becomes a bean. */
+    private void meetSubtypes(List<Object> annotation) throws IOException {
+        var data = new ByteArrayOutputStream();
+        for (var piece : annotation) {
+            if (piece instanceof byte[] block) {
+                int header = block[0] == TC_BLOCKDATA ? 2 : 5;
+                data.write(block, header, block.length - header);
+            }
+        }
+        FilteredInput.meetSubtypes(new DataInputStream(new ByteArrayInputStream(data.toByteArray())), serial.allowed(), serial.loader());
     }
 
     private WrittenClass.Slot slot(Item description) throws IOException {

@@ -88,8 +88,8 @@ public final class KeyMismatches {
                     .log(
                             System.Logger.Level.WARNING,
                             "cache '" + cache + "' evicts a key of the type " + nameOf(evicted)
-                                    + ", but reads a key with the same text as " + nameOf(read)
-                                    + ": the type is part of a key, so the stale value stays. Give the eviction the type that the reads use");
+                                    + ", but reads a key of the type " + nameOf(read)
+                                    + " with the same text. The type is part of a key, so the stale value stays. Give the eviction the type that the reads use");
         }
     }
 

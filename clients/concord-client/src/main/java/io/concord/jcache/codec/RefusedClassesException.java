@@ -32,10 +32,6 @@ public final class RefusedClassesException extends CacheException {
                 || (failure.getCause() != null && hasCaused(failure.getCause()));
     }
 
-    boolean hasRemedy() {
-        return classes.stream().noneMatch(Gadgets::contains);
-    }
-
     private static String message(Set<Class<?>> classes, String ownFilter, boolean lacksPreset) {
         var gadget = classes.stream()
                 .filter(Gadgets::contains)

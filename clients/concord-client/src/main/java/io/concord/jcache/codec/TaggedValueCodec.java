@@ -44,12 +44,17 @@ record TaggedValueCodec<V>(Class<V> type, Serial serial, long compressFromBytes,
         try {
             return uncompressed(value, resultType);
         } catch (CacheException e) {
-            if (e.getCause() instanceof RefusedClassesException refusal && refusal.hasRemedy()) {
+            if (e.getCause() instanceof RefusedClassesException refusal && refusal.classes.stream().allMatch(this::mayTry)) {
                 new TaggedValueCodec<>(type, serial.assuming(refusal.classes), 0, roundTrip)
                         .uncompressed(value, resultType);
             }
             throw e;
         }
+    }
+
+    /** A trial reads the value back, which runs the code of its classes. */
+    private boolean mayTry(Class<?> refused) {
+        return !Gadgets.contains(refused) && !serial.allowed().rejects(new AllowList.Question(refused));
     }
 
     private Value uncompressed(V value, @Nullable Type resultType) {
@@ -75,6 +80,12 @@ record TaggedValueCodec<V>(Class<V> type, Serial serial, long compressFromBytes,
         }
         if (value instanceof Enum<?> constant && needsNoSubtype(constant.getDeclaringClass())) {
             return tagged(KeyTags.ENUM, Enums.text(constant, serial).getBytes(StandardCharsets.UTF_8));
+        }
+        if (value instanceof Enum && serial.allowed().hasSharedPreset()) {
+            // With the mark, the cached method of an earlier client that refuses this enum has a miss, as it has for the usual form.
+            var stream = serial.write(value).bytes();
+            ExtendedStream.mark(stream);
+            return tagged(KeyTags.OBJECT, stream);
         }
         boolean isBeanTree = BeanTree.isOne(value, serial.shapes());
         var form = serial.write(value, isBeanTree);

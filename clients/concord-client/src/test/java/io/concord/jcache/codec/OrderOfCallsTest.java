@@ -150,10 +150,10 @@ class OrderOfCallsTest {
         assertThat(put(cache, Brand.GOLD)).isEmpty();
         cache.encode(CARD);
 
-        var bytes = cache.encode(Brand.GOLD).toByteArray();
+        var bytes = cache.encode(new ArrayList<>(List.of(Brand.GOLD))).toByteArray();
 
         try (var in = new ObjectInputStream(new ByteArrayInputStream(bytes, 1, bytes.length - 1))) {
-            assertThat(in.readObject()).isEqualTo(Brand.GOLD);
+            assertThat(in.readObject()).isEqualTo(List.of(Brand.GOLD));
         }
     }
 

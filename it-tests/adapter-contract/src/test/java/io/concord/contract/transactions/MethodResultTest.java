@@ -148,6 +148,7 @@ class MethodResultTest {
         jta.within(() -> {
             callMethod(List.of("older"));
             Failures.join(new AsyncChanges(cache).put("tea", CompletableFuture.completedFuture(List.of("put"))));
+            assertThat(read(cache)).isEqualTo(List.of("put"));
         });
         assertThat(read(cache)).isEqualTo(List.of("put"));
 
@@ -156,6 +157,17 @@ class MethodResultTest {
             Failures.join(new AsyncChanges(cache).evict("tea"));
         });
         assertThat(read(cache)).isEqualTo(LOADED);
+    }
+
+    @Test
+    void the_method_itself_does_not_read_the_value_that_it_replaces() {
+        Failures.join(new AsyncChanges(cache).put("tea", CompletableFuture.completedFuture(List.of("old"))));
+
+        jta.within(() -> {
+            Failures.join(new EvictingCall(cache.transaction(), false).evictBeforeResult(cache, "tea"));
+
+            assertThat(read(cache)).isEqualTo(LOADED);
+        });
     }
 
     @Test

@@ -243,10 +243,8 @@ public class CachedMethods extends CacheInterceptor {
             }
             var store = changes.awaitResult(concord.direct, Keys.toEngine(key));
             return asUni(() -> proceed(call))
-                    .emitOn(new Subscriber()::resume)
-                    .onItemOrFailure()
-                    .call((result, failure) -> new Subscriber()
-                            .afterWrite(store.apply(failure == null ? QuarkusCache.toEngine(result) : null)));
+                    .emitOn(new Subscriber()::resumeInContext)
+                    .call(result -> new Subscriber().afterWrite(store.apply(QuarkusCache.toEngine(result))));
         }
     }
 

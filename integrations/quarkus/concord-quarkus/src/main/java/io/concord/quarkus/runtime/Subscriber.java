@@ -28,7 +28,7 @@ final class Subscriber {
     }
 
     /** Needs no worker, because all workers may be waiting for this step. */
-    void resume(Runnable step) {
+    private void resume(Runnable step) {
         if (isCurrent()) {
             step.run();
         } else if (context != null) {
@@ -36,6 +36,12 @@ final class Subscriber {
         } else {
             CompletableFuture.runAsync(step);
         }
+    }
+
+    /** Stays on any thread that has this context, as Caffeine does after a load. */
+    void resumeInContext(Runnable step) {
+        Executor executor = Objects.equals(context, Vertx.currentContext()) ? Runnable::run : this::resume;
+        executor.execute(step);
     }
 
     /** A late loader of a worker gets its own thread. It may block, and all workers may be waiting for it. */
