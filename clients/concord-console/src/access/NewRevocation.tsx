@@ -52,7 +52,7 @@ export function NewRevocation({ onClose }: { onClose: () => void }) {
                 <TimeField label="Issued before" required value={value} onInput={setValue} />
             ) : (
                 <TextField
-                    label={choice === "subject" ? "Subject" : "Id of the token (jti)"}
+                    label={choice === "subject" ? "Subject" : "The token, or its id (jti)"}
                     required
                     value={value}
                     onInput={setValue}

@@ -6693,7 +6693,7 @@ components:
       additionalProperties: false
       properties:
         issuer: { type: string, description: "Issuer of the tokens (claim `iss`). Default: the issuer of your own token." }
-        tokenId: { type: string, minLength: 1, description: Id of the token (claim `jti`) }
+        tokenId: { type: string, minLength: 1, description: Id of the token (claim `jti`) or the token itself. A token overrides `issuer`. }
         subject: { type: string, minLength: 1, description: Subject of the tokens (claim `sub`) }
         issuedBefore:
           type: string

@@ -133,6 +133,17 @@ abstract class AuditContract {
     }
 
     @Test
+    void a_token_in_place_of_its_id_is_not_recorded() throws IOException {
+        var token = host.token("leaked", TokenGroup.READER, Duration.ofHours(1));
+
+        new Client(host.endpoint("n1"), null).send("DELETE", "/v1/tokens/" + token, null);
+
+        assertThat(line(event -> event.getString("path", "").equals("/v1/tokens/(hidden)"))
+                        .toString())
+                .doesNotContain(token);
+    }
+
+    @Test
     void a_write_is_recorded_with_its_key_and_result_but_without_the_value() throws IOException {
         var writer = client("writer-1", TokenGroup.WRITER);
         var key = "odd \"key\"\n{\u202e";

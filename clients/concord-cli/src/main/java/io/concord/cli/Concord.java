@@ -41,6 +41,7 @@ import io.concord.cli.transfer.CopyCommand;
 import io.concord.cli.transfer.ExportCommand;
 import io.concord.cli.transfer.ImportCommand;
 import io.concord.cli.transfer.MoveCommand;
+import io.concord.core.token.TokenText;
 import io.concord.transport.ClientBuild;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -98,7 +99,8 @@ public final class Concord extends CommandGroup {
         for (var argument : Launcher.decoded(List.of(arguments))) {
             if (argument.indexOf(UNREADABLE) >= 0) {
                 terminal.err()
-                        .println("concord: '" + argument + "' contains characters that the locale of this shell cannot"
+                        .println("concord: '" + TokenText.hidden(argument)
+                                + "' contains characters that the locale of this shell cannot"
                                 + " represent. Use a UTF-8 locale: export LC_ALL=C.UTF-8");
                 return CommandLine.ExitCode.USAGE;
             }

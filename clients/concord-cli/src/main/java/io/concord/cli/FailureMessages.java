@@ -4,6 +4,9 @@ import io.concord.cli.console.CommandFailure;
 import io.concord.cli.console.ExitCodes;
 import io.concord.cli.console.InputFile;
 import io.concord.cli.console.Terminal;
+import io.concord.core.token.TokenText;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import picocli.CommandLine;
@@ -16,7 +19,8 @@ import picocli.CommandLine.RunLast;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /**
- * Runs a command and prints its failure as a message. Stack traces appear only with {@code CONCORD_DEBUG=1}.
+ * Runs a command and prints its failure as a message. Stack traces appear only with {@code CONCORD_DEBUG=1}. Both can repeat
+ * arguments, so tokens in them are hidden.
  *
  * @param terminal receives the messages
  */
@@ -59,7 +63,7 @@ record FailureMessages(Terminal terminal)
     @Override
     public int handleParseException(ParameterException failure, String[] arguments) {
         CommandLine command = failure.getCommandLine();
-        terminal.warn(String.valueOf(failure.getMessage()));
+        terminal.warn(TokenText.hidden(String.valueOf(failure.getMessage())));
         UnmatchedArgumentException.printSuggestions(failure, terminal.err());
         if (failure instanceof UnmatchedArgumentException unmatched
                 && unmatched.isUnknownOption()
@@ -75,18 +79,20 @@ record FailureMessages(Terminal terminal)
 
     @Override
     public int handleExecutionException(Exception failure, CommandLine command, ParseResult parsed) {
-        terminal.warn(
+        terminal.warn(TokenText.hidden(
                 failure instanceof CommandFailure
                         ? String.valueOf(failure.getMessage())
                         : "unexpected failure: " + failure
-                                + ". Run the command again with CONCORD_DEBUG=1 and report the stack trace");
+                                + ". Run the command again with CONCORD_DEBUG=1 and report the stack trace"));
         trace(failure);
         return failure instanceof CommandFailure explained ? explained.exitCode() : ExitCodes.FAILED;
     }
 
     private void trace(Exception failure) {
         if (terminal.isDebugging()) {
-            failure.printStackTrace(terminal.err());
+            var trace = new StringWriter();
+            failure.printStackTrace(new PrintWriter(trace));
+            terminal.err().println(TokenText.hidden(trace.toString().stripTrailing()));
         }
     }
 }

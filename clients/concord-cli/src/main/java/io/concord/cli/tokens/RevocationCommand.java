@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
         name = "revocation",
         description = {
             "Revokes tokens of your identity provider, lists revocations, and lifts them.",
-            "For tokens that 'concord token list' shows, use 'concord token revoke'."
+            "If you have the token itself, or 'concord token list' shows it, use 'concord token revoke'."
         },
         subcommands = {RevocationCommand.Add.class, RevocationCommand.ListAll.class, RevocationCommand.Lift.class})
 final class RevocationCommand extends CommandGroup {

@@ -17,7 +17,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Parameters;
 
 @Command(
         name = "token",
@@ -37,40 +36,11 @@ import picocli.CommandLine.Parameters;
             CheckTokenCommand.class,
             CreateTokenCommand.class,
             TokensCommand.ListAll.class,
-            TokensCommand.Revoke.class,
+            RevokeCommand.class,
             RevocationCommand.class,
             TokensCommand.RotateKeys.class
         })
 public final class TokensCommand extends CommandGroup {
-    @Command(
-            name = "revoke",
-            description = "Revokes tokens by their ids. All nodes refuse them, and their watches end.",
-            exitCodeList = ExitCodes.NOT_FOUND_TEXT)
-    static final class Revoke extends ChangeCommand {
-        @Parameters(
-                paramLabel = "ID",
-                arity = "1..*",
-                description = "Ids of the tokens, as 'concord token list' shows them.")
-        private List<String> ids = List.of();
-
-        @Override
-        public Integer call() {
-            var cluster = access().cluster();
-            for (var id : ids) {
-                cluster.send(Request.delete(Routes.TOKENS + "/" + Request.encoded(id)));
-                if (isJson()) {
-                    print(Json.createObjectBuilder()
-                            .add("id", id)
-                            .add("revoked", true)
-                            .build());
-                } else {
-                    terminal().err().println("token " + id + " is revoked");
-                }
-            }
-            return ExitCodes.OK;
-        }
-    }
-
     @Command(
             name = "rotate-keys",
             description = "Signs new tokens with a new key. The old key still verifies its tokens until they expire.")

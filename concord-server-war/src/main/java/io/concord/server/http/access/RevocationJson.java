@@ -2,15 +2,20 @@ package io.concord.server.http.access;
 
 import static io.concord.server.json.JsonFactory.JSON;
 
+import io.concord.core.format.Utf8;
 import io.concord.core.model.TokenSelector;
 import io.concord.core.state.Revocation;
+import io.concord.core.token.TokenText;
 import io.concord.server.http.json.JsonMembers;
+import io.concord.server.json.JsonText;
 import io.concord.server.service.RequestFailure;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
+import jakarta.json.JsonValue;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
+import java.util.Base64;
 import java.util.Optional;
 import java.util.Set;
 
@@ -39,13 +44,52 @@ final class RevocationJson {
             throw RequestFailure.invalid("a revocation must name a '" + TOKEN_ID + "' alone, or a '" + SUBJECT
                     + "', an '" + ISSUED_BEFORE + "' or both");
         }
-        var tokens = new TokenSelector(
-                body.containsKey(ISSUER) ? JsonMembers.string(body, ISSUER) : ownIssuer,
-                byId ? notEmpty(body, TOKEN_ID) : "",
-                bySubject ? notEmpty(body, SUBJECT) : "",
-                before ? Math.max(1, instant(body, ISSUED_BEFORE).toEpochMilli()) : 0);
+        var issuer = body.containsKey(ISSUER) ? JsonMembers.string(body, ISSUER) : ownIssuer;
+        var tokens = byId
+                ? one(issuer, notEmpty(body, TOKEN_ID))
+                : new TokenSelector(
+                        issuer,
+                        "",
+                        bySubject ? subject(body) : "",
+                        before ? Math.max(1, instant(body, ISSUED_BEFORE).toEpochMilli()) : 0);
         var until = body.containsKey(UNTIL) ? Optional.of(instant(body, UNTIL)) : Optional.<Instant>empty();
         return new Wanted(tokens, until, JsonMembers.bool(body, INCLUDING_OWN, false));
+    }
+
+    /** A token in place of the id selects itself, whatever issuer the request names. */
+    private static TokenSelector one(String issuer, String idOrToken) {
+        var token = TokenText.find(idOrToken);
+        if (token.isEmpty()) {
+            return TokenSelector.ofId(issuer, idOrToken);
+        }
+        var claims = claims(token.get());
+        if (claims.getString("jti", "").isEmpty() || claims.getString("iss", "").isEmpty()) {
+            throw RequestFailure.invalid("'" + TOKEN_ID + "' is a token that is damaged or has no 'jti' or 'iss';"
+                    + " give the whole token, or revoke its '" + SUBJECT + "'");
+        }
+        return TokenSelector.ofId(claims.getString("iss"), claims.getString("jti"));
+    }
+
+    /** Returns an empty object if the token is damaged. Verifies nothing. */
+    private static JsonObject claims(String token) {
+        try {
+            return Utf8.decode(Base64.getUrlDecoder().decode(token.split("\\.", -1)[1]))
+                    .flatMap(JsonText::parseUniquely)
+                    .filter(JsonObject.class::isInstance)
+                    .map(JsonValue::asJsonObject)
+                    .orElse(JsonValue.EMPTY_JSON_OBJECT);
+        } catch (IllegalArgumentException e) {
+            return JsonValue.EMPTY_JSON_OBJECT;
+        }
+    }
+
+    private static String subject(JsonObject body) {
+        var subject = notEmpty(body, SUBJECT);
+        if (TokenText.find(subject).isPresent()) {
+            throw RequestFailure.invalid(
+                    "'" + SUBJECT + "' is a token; give its claim 'sub', or give the token as '" + TOKEN_ID + "'");
+        }
+        return subject;
     }
 
     static long id(String text) {

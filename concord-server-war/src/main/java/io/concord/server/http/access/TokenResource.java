@@ -9,10 +9,12 @@ import io.concord.core.protocol.QueryParameters;
 import io.concord.core.protocol.Routes;
 import io.concord.core.state.KeyspaceView;
 import io.concord.core.token.TokenId;
+import io.concord.core.token.TokenText;
 import io.concord.server.config.NodeConfig;
 import io.concord.server.http.entries.EntryResponses;
 import io.concord.server.http.entries.StoreResource;
 import io.concord.server.http.json.JsonBody;
+import io.concord.server.service.RequestFailure;
 import io.concord.server.service.StoreService;
 import io.concord.server.service.TokenService;
 import jakarta.enterprise.context.Dependent;
@@ -105,6 +107,10 @@ public class TokenResource extends StoreResource {
     @Path("{id: (?!keys$|revocations$)[^/]+}")
     public CompletionStage<Response> revokeToken(@PathParam("id") String id) {
         var write = requests.write(request, administratorsQuery());
+        if (TokenText.find(id).isPresent()) {
+            throw RequestFailure.invalid("the path has a token in place of its id, and the token is not revoked;"
+                    + " send it as 'tokenId' to POST " + Routes.REVOCATIONS + ", or use 'concord token revoke'");
+        }
         return tokens.revoke(write, new TokenId(id))
                 .thenApply(reply -> responses.answered(
                         reply,

@@ -1,7 +1,10 @@
 package io.concord.server.http.audit;
 
+import io.concord.core.protocol.Routes;
+import io.concord.core.token.TokenText;
 import io.concord.server.http.paths.RequestPath;
 import jakarta.servlet.http.HttpServletRequest;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +19,16 @@ public record RequestLine(
         String method,
         String path,
         @Nullable String query) {
+    /** Longer than any id. */
+    private static final Pattern TOKEN_AS_ID = Pattern.compile("[^/]{65,}");
+
+    /** Hides a token that a caller has sent in place of its id. */
+    public RequestLine {
+        if (path.startsWith(Routes.TOKENS + "/")) {
+            path = TOKEN_AS_ID.matcher(path).replaceAll(TokenText.HIDDEN);
+        }
+    }
+
     public static RequestLine of(HttpServletRequest request) {
         return of(request, RequestPath.of(request));
     }
