@@ -185,6 +185,8 @@ class FlagRoutesIT {
             assertThat(bob.send("GET", "/v1/flags/definition?flag=other&prefix=" + prefix, null)
                             .statusCode())
                     .isEqualTo(403);
+            // Another caller has the flags compiled first.
+            admin.sendJson("POST", "/ofrep/v1/evaluate/flags?prefix=" + prefix, "{}");
             for (var path : List.of("", "/other", "/shop/a", "/shop/b")) {
                 var answer = bob.sendJson("POST", "/ofrep/v1/evaluate/flags" + path + "?prefix=" + prefix, "{}");
                 assertThat(answer.statusCode()).as(path).isEqualTo(path.equals("/shop/a") ? 200 : 403);
@@ -264,11 +266,51 @@ class FlagRoutesIT {
         put("deep", "[".repeat(200));
         put("switch", SWITCH + "}");
 
-        var results = Client.json(resolve("", "{}")).getJsonArray("flags").getValuesAs(JsonObject.class);
+        assertThat(results("{}")).containsExactly("GENERAL", "off");
+    }
 
-        assertThat(results)
-                .extracting(result -> result.getString("variant", result.getString("errorCode", "")))
-                .containsExactly("GENERAL", "off");
+    @Test
+    void ofrep_evaluates_thirty_long_lists_beside_a_wasteful_flag() throws IOException {
+        var doubled = "{'cat': [{'var': 'accumulator'}, {'var': 'accumulator'}]}";
+        put("a", SWITCH + ", 'targeting': {'reduce': [[" + "1,".repeat(64) + "1], " + doubled + ", 'a']}}");
+        var users = "'customer@acme.com',".repeat(4_999) + "'alice'";
+        for (int i = 0; i < 30; i++) {
+            put("list-" + i, SWITCH + ", 'targeting': {'if': [{'in': [{'var': 'id'}, [" + users + "]]}, 'on']}}");
+        }
+        put("switch", SWITCH + "}");
+
+        var results = results("{'context': {'id': 'alice'}}");
+
+        assertThat(results).hasSize(32).startsWith("GENERAL").endsWith("off");
+        assertThat(results.subList(1, 31)).containsOnly("on");
+    }
+
+    @Test
+    void ofrep_limits_the_size_of_all_values() throws IOException {
+        for (int i = 0; i < 3; i++) {
+            put("large-" + i, "{'variants': {'x': [" + "1,".repeat(100_000) + "1]}, 'defaultVariant': 'x'}");
+        }
+
+        assertThat(results("{}")).containsExactly("x", "x", "GENERAL");
+    }
+
+    @Test
+    void ofrep_follows_changes_of_a_flag_and_of_its_shared_rules() throws IOException {
+        put("a", SWITCH + ", 'targeting': {'$ref': 'choice'}}");
+        assertThat(results("{}")).containsExactly("PARSE_ERROR");
+        put("$evaluators", "{'choice': 'on'}");
+        assertThat(results("{}")).containsExactly("on");
+        put("$evaluators", "{'choice': 'off'}");
+        assertThat(results("{}")).containsExactly("off");
+        put("a", SWITCH + ", 'targeting': {'if': [true, 'on']}}");
+        assertThat(results("{}")).containsExactly("on");
+    }
+
+    /** Returns the variant or the error code of each flag. */
+    private List<String> results(String body) throws IOException {
+        return Client.json(resolve("", body))
+                .getJsonArray("flags")
+                .getValuesAs((JsonObject result) -> result.getString("variant", result.getString("errorCode", "")));
     }
 
     @Test

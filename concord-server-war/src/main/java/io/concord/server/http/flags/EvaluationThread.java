@@ -15,9 +15,19 @@ import java.util.function.Supplier;
 public class EvaluationThread extends SerialWork {
 
     private static final int WAITING_MAX = 512;
+    private static final long KEPT_UNITS_MAX = 32_000_000;
+
+    /** Long lists take about 5 % of the heap at most. */
+    private final CompiledFlags compiled =
+            new CompiledFlags(Math.min(KEPT_UNITS_MAX, Runtime.getRuntime().maxMemory() / 32));
 
     public EvaluationThread() {
         super("evaluations", WAITING_MAX);
+    }
+
+    /** Returns the flags that this thread has compiled. Only work on this thread may use them. */
+    public CompiledFlags compiled() {
+        return compiled;
     }
 
     /** Fails as {@code unavailable} if the deadline passes in the queue, so that expensive flags cannot build a backlog. */

@@ -117,11 +117,14 @@ public class OfrepResource extends StoreResource {
         return response.header(HttpHeaders.ETAG, tag);
     }
 
-    private static JsonObject evaluated(StoredFlags flags, Entry entry, Attributes context) {
+    private JsonObject evaluated(StoredFlags flags, Entry entry, Attributes context) {
         var name = flags.nameOf(entry);
         try {
-            var flag = flags.compile(name, flags.read(entry));
-            return OfrepJson.evaluation(flag, flag.evaluate(context, System::currentTimeMillis));
+            var flag = flags.compiled(entry, thread.compiled());
+            thread.compiled().budget().beginStep();
+            var evaluation = flag.evaluate(context, System::currentTimeMillis);
+            flags.spendAnswer(flag, evaluation);
+            return OfrepJson.evaluation(flag, evaluation);
         } catch (Budget.ExceededException e) {
             return OfrepJson.failure(name, Failure.GENERAL, StoredFlags.tooComplex(e));
         }
@@ -150,6 +153,7 @@ public class OfrepResource extends StoreResource {
                     } catch (RequestFailure | Budget.ExceededException e) {
                         return invalidContext(name, e);
                     }
+                    thread.compiled().budget().beginRequest();
                     return evaluation.apply(flags, attributes);
                 }));
     }

@@ -5,6 +5,7 @@ import io.concord.core.access.Verb;
 import io.concord.core.flags.Attributes;
 import io.concord.core.flags.Budget;
 import io.concord.core.flags.Document;
+import io.concord.core.flags.Evaluation;
 import io.concord.core.flags.Flag;
 import io.concord.core.flags.FlagSet;
 import io.concord.core.flags.SharedRules;
@@ -24,7 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The flags below a prefix, as one request sees them. All of its work draws on one {@link Budget}. */
+/** The flags below a prefix, as one request sees them. Its work draws on one {@link Budget}, except that of {@link CompiledFlags}. */
 final class StoredFlags {
 
     static final int CONTEXT_BYTES_MAX = 64 * 1024;
@@ -111,18 +112,39 @@ final class StoredFlags {
         return new Flag(name, flag, needsSharedRules(flag) ? sharedRules() : SharedRules.none(budget));
     }
 
-    private static boolean needsSharedRules(Document flag) {
+    /** Pays for the parts of a flag that an answer repeats. This limits the size of the answer, however little work it took. */
+    void spendAnswer(Flag flag, Evaluation evaluation) {
+        var variant = evaluation.variant();
+        if (variant != null) {
+            budget.spendCopy(flag.json().get(Flag.VARIANTS).get(variant));
+        }
+        budget.spendCopy(flag.json().get(Flag.METADATA));
+    }
+
+    /** Like {@link #compile}, but reuses the work of earlier requests. The flag draws on the budget of {@code kept}. */
+    Flag compiled(Entry entry, CompiledFlags kept) {
+        return kept.get(
+                new CompiledFlags.Name(prefix, nameOf(entry)),
+                entry.value(),
+                () -> storedSharedRules().map(Entry::value));
+    }
+
+    static boolean needsSharedRules(Document flag) {
         return !SharedRules.references(flag.root().get(Flag.TARGETING)).isEmpty();
     }
 
     private SharedRules sharedRules() {
         if (shared == null) {
-            access.require(caller, view.rules(), readingSharedRules());
-            shared = find(SharedRules.KEY)
+            shared = storedSharedRules()
                     .map(entry -> new SharedRules(read(entry), budget))
                     .orElseGet(() -> SharedRules.none(budget));
         }
         return shared;
+    }
+
+    private Optional<Entry> storedSharedRules() {
+        access.require(caller, view.rules(), readingSharedRules());
+        return find(SharedRules.KEY);
     }
 
     private List<Permission> readingSharedRules() {

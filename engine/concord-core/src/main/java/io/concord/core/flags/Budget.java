@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
  * Limits the time, memory and stack that flags take on a server. A short rule can double a list at each step, so a limit on the text
  * is not enough. Each value that is read or calculated costs its size in units, of which one is about a character.
  *
- * <p>A limited budget serves one request on one thread.
+ * <p>A limited budget serves one request at a time, on one thread. Compiled rules keep their budget, so a request that reuses them
+ * calls {@link #beginRequest}.
  */
 public final class Budget {
     /** For applications and the command line, which spend their own time. It changes no rule, so it costs nothing. */
@@ -17,6 +18,12 @@ public final class Budget {
 
     /** Enough to read and evaluate a flag of 1 MiB that lists 50,000 users. */
     private static final long UNITS = 8_000_000;
+
+    /** For all steps of a request. Enough to read and evaluate thirty flags that each list 5,000 long addresses. */
+    private static final long ALL_STEPS_UNITS = 4 * UNITS;
+
+    /** Each step gets this much, whatever the others have spent. Enough for a flag without rules. */
+    private static final long STEP_UNITS_MIN = 2_000;
 
     private static final int DEPTH_MAX = 100;
     private static final int VALUE_UNITS = 32;
@@ -28,7 +35,10 @@ public final class Budget {
     private static final int PAIRS_PER_UNIT = 64;
 
     private final boolean isLimited;
+    private long limit = UNITS;
     private long spent;
+    private long spentByEarlierSteps;
+    private boolean hasSteps;
 
     /** The budget has ended. The message says which limit was reached. */
     public static final class ExceededException extends RuntimeException {
@@ -45,6 +55,36 @@ public final class Budget {
 
     public static Budget ofRequest() {
         return new Budget(true);
+    }
+
+    /** Forgets the work of earlier requests, and begins the first step. */
+    public void beginRequest() {
+        spent = 0;
+        spentByEarlierSteps = 0;
+        beginStep();
+    }
+
+    /** Begins a part of the request that has its own limit, such as the evaluation of one flag. */
+    public void beginStep() {
+        spentByEarlierSteps += Math.min(spent, limit);
+        spent = 0;
+        limit = Math.max(STEP_UNITS_MIN, Math.min(UNITS, ALL_STEPS_UNITS - spentByEarlierSteps));
+        hasSteps = true;
+    }
+
+    /** Returns whether this step has a lower limit, because the earlier ones have used up the request. */
+    public boolean isReduced() {
+        return limit < UNITS;
+    }
+
+    /** Returns the units that this step has spent. */
+    public long spent() {
+        return spent;
+    }
+
+    /** Pays for a copy of a JSON value. */
+    public void spendCopy(Node json) {
+        spend(json.plain(number -> number));
     }
 
     /** Returns a rule that pays for each of its results. */
@@ -112,8 +152,9 @@ public final class Budget {
     private void take(long units) {
         if (isLimited) {
             spent += units;
-            if (spent > UNITS) {
-                throw new ExceededException("the work exceeds the limit for one request");
+            if (spent > limit) {
+                throw new ExceededException(
+                        "the work exceeds the limit for one " + (hasSteps && !isReduced() ? "flag" : "request"));
             }
         }
     }

@@ -9,6 +9,9 @@ import org.jspecify.annotations.Nullable;
  * than all the rest, and most evaluations have the same versions.
  */
 final class VersionRule implements Rule {
+    /** A server keeps compiled rules, so they must not keep large texts of its callers. */
+    private static final int KEPT_CHARACTERS_MAX = 64;
+
     private final List<Rule> arguments;
     private volatile Parsed left = Parsed.of("");
     private volatile Parsed right = left;
@@ -35,13 +38,13 @@ final class VersionRule implements Rule {
         var oneText = text(0, data);
         if (!one.text().equals(oneText)) {
             one = Parsed.of(oneText);
-            left = one;
+            left = oneText.length() <= KEPT_CHARACTERS_MAX ? one : left;
         }
         var other = right;
         var otherText = text(2, data);
         if (!other.text().equals(otherText)) {
             other = Parsed.of(otherText);
-            right = other;
+            right = otherText.length() <= KEPT_CHARACTERS_MAX ? other : right;
         }
         if (one.version().isEmpty() || other.version().isEmpty()) {
             return null;
