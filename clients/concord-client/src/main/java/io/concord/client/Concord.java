@@ -1,7 +1,9 @@
 package io.concord.client;
 
 import io.concord.client.internal.call.Waiting;
+import io.concord.telemetry.ClusterStatus;
 import io.concord.telemetry.Telemetry;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
@@ -109,6 +111,30 @@ public interface Concord extends AutoCloseable {
      * @return removes the listener; so does closing the client, without a last call
      */
     Registration onConnectionState(Consumer<ConnectionState> listener);
+
+    /**
+     * Returns the cluster as one node sees it: the first that knows a leader, or else any that answers. Asks each endpoint at most
+     * once, without retries.
+     */
+    default ClusterStatus status() {
+        return Waiting.forRead(statusAsync());
+    }
+
+    /** Like {@link #status}. */
+    default CompletableFuture<ClusterStatus> statusAsync() {
+        return CompletableFuture.failedFuture(
+                new UnsupportedOperationException(getClass().getName() + " has no status"));
+    }
+
+    /** Returns all voters and the connected learners, ordered by id: {@code status().members()}. */
+    default List<ClusterStatus.Member> members() {
+        return status().members();
+    }
+
+    /** Like {@link #members}. */
+    default CompletableFuture<List<ClusterStatus.Member>> membersAsync() {
+        return statusAsync().thenApply(ClusterStatus::members);
+    }
 
     /** Returns the place to attach listeners for the operations of this client, and for the cluster. */
     default Telemetry telemetry() {

@@ -4,6 +4,7 @@ import io.concord.core.model.Namespace;
 import io.concord.core.operation.Reply;
 import io.concord.spi.Failures;
 import io.concord.telemetry.ClusterListener;
+import io.concord.telemetry.ClusterStatus;
 import io.concord.telemetry.OperationEvent;
 import io.concord.telemetry.OperationEvent.Kind;
 import io.concord.telemetry.OperationEvent.Outcome;
@@ -78,6 +79,24 @@ final class ConnectionTelemetry implements Telemetry, AutoCloseable {
         thread.execute(new ClusterPoll(
                 statuses, listener, thread, next -> environment.timer().after(nanos, next)));
         return () -> stop(thread);
+    }
+
+    CompletableFuture<ClusterStatus> status(Duration timeout) {
+        var status = new CompletableFuture<ClusterStatus>();
+        Consumer<Failure> fail =
+                failure -> status.completeExceptionally(environment.exceptions().apply(failure));
+        if (closed) {
+            fail.accept(Failure.unavailable("the client is closed"));
+            return status;
+        }
+        var late = Failure.unavailable("no endpoint sent the status within " + timeout.toMillis() + " ms");
+        var callbacks = environment.callbacks();
+        var cancel = environment.timer().after(timeout.toNanos(), () -> callbacks.execute(() -> fail.accept(late)));
+        callbacks.execute(() -> {
+            statuses.find(fail).ifPresent(status::complete);
+            cancel.run();
+        });
+        return status;
     }
 
     private ListenerThread start() {

@@ -13,6 +13,7 @@ import io.concord.settings.EmbeddedAddress;
 import io.concord.spi.EmbeddedLink;
 import io.concord.spi.NoClusterException;
 import io.concord.spi.Suspendable;
+import io.concord.telemetry.ClusterStatus;
 import io.concord.telemetry.Telemetry;
 import io.concord.transport.http.HostNames;
 import io.concord.transport.http.Tls;
@@ -188,6 +189,11 @@ public final class HttpStoreConnection implements StoreConnection, Suspendable {
         return described == null
                 ? StoreConnection.super.newClientName()
                 : described.clientName(ThreadLocalRandom.current().nextLong());
+    }
+
+    /** Asks the endpoints for the status of the cluster, within the timeout of an operation. */
+    public CompletableFuture<ClusterStatus> status() {
+        return telemetry.status(timeout());
     }
 
     @Override

@@ -6,6 +6,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.concord.embedded.ConcordTest;
 import io.concord.embedded.EmbeddedConcord;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -39,6 +42,16 @@ class EntriesTest {
     @AfterEach
     void close() {
         concord.close();
+    }
+
+    @Test
+    void an_invalid_key_throws_an_exception_from_the_table_of_failures() throws IOException {
+        for (var key : List.of("", "k".repeat(5_000))) {
+            assertThatExceptionOfType(IllegalArgumentException.class).isThrownBy(() -> entries.get(key));
+            assertThatExceptionOfType(IllegalArgumentException.class).isThrownBy(() -> entries.put(key, "1"));
+        }
+        assertThat(Files.readString(Path.of("../../docs/start/java-client.md")))
+                .contains("| `IllegalArgumentException` |");
     }
 
     @Test

@@ -28,6 +28,7 @@ import io.concord.core.operation.Outcome;
 import io.concord.settings.ClientSettings;
 import io.concord.spi.EmbeddedLink;
 import io.concord.spi.Suspendable;
+import io.concord.telemetry.ClusterStatus;
 import io.concord.telemetry.Telemetry;
 import io.concord.transport.ClusterState;
 import io.concord.transport.HttpStoreConnection;
@@ -121,6 +122,11 @@ public final class ConcordClient implements Concord, EmbeddedLink.Client, Suspen
             remove.run();
             return CompletableFuture.completedFuture(null);
         });
+    }
+
+    @Override
+    public CompletableFuture<ClusterStatus> statusAsync() {
+        return calls.connection().status();
     }
 
     @Override
