@@ -106,10 +106,11 @@
            traceSpecification="*=info:org.jboss.resteasy.*=fatal:com.ibm.ws.webcontainer40.srt=severe"/>
 
   <!-- Concord checks permissions itself. Open Liberty only verifies tokens of an identity provider when Concord requests it,
-       once for each token. Concord reads the groups, so groupNameAttribute names a claim that is always text. -->
+       once for each token. Concord reads the groups, so groupNameAttribute names a claim that is always text.
+       tokenHeader overrides mp.jwt.token.header, because Concord reads no cookie. -->
   <webAppSecurity singleSignonEnabled="false" useAuthenticationDataForUnprotectedResource="false"/>
   <mpJwt id="concordJwt" clockSkew="${concord.auth.clock-skew-seconds}s" tokenAge="${concord.auth.token-age-seconds-max}s"
-         userNameAttribute="sub" groupNameAttribute="iss" ignoreApplicationAuthMethod="true"/>
+         userNameAttribute="sub" groupNameAttribute="iss" tokenHeader="Authorization" ignoreApplicationAuthMethod="true"/>
 
   <!-- Concord's checks of requests for /health and /metrics, which Open Liberty serves. -->
   <library id="concordGate">

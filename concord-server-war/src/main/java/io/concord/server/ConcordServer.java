@@ -81,6 +81,8 @@ public class ConcordServer {
                         Level.WARNING,
                         "concord.auth.enabled is false: every client that can reach this node can read and change all data");
             }
+            read.access().rules().options().warnings().forEach(warning -> LOG.log(Level.WARNING, warning));
+            protections.ignoredLimits(read.access()).forEach(warning -> LOG.log(Level.WARNING, warning));
             if (ShippedServer.isRunning()) {
                 ends.push(ConsoleEvents.show()::close);
                 warnOfDeserialization();

@@ -1,7 +1,9 @@
 package io.concord.server;
 
 import io.concord.server.LibertyConfiguration.Element;
+import io.concord.server.config.AccessSettings;
 import io.concord.server.config.HostServer;
+import io.concord.server.config.JwtOptions;
 import io.concord.server.config.ShippedServer;
 import io.concord.server.http.admission.ContainerGateInitializer;
 import jakarta.servlet.ServletContext;
@@ -64,6 +66,35 @@ final class Protections {
             gaps.add(LOGGED_TOKENS);
         }
         return gaps;
+    }
+
+    /** Returns a sentence for each attribute of {@code mpJwt} that makes the server refuse tokens that Concord accepts. */
+    List<String> ignoredLimits(AccessSettings access) {
+        var ignored = new ArrayList<String>();
+        if (ShippedServer.isRunning() || !access.enabled() || !access.provider()) {
+            return ignored;
+        }
+        long ageMillis = access.rules().ageMax().toMillis();
+        long skewMillis = access.providerClockSkew().toMillis();
+        for (var jwt : jwtElements()) {
+            if (isWithin(jwt, "tokenAge", 1, ageMillis == 0 ? Long.MAX_VALUE : ageMillis)) {
+                ignored.add("Concord ignores tokenAge of mpJwt, and accepts older tokens; set " + JwtOptions.AGE);
+            }
+            if (isWithin(jwt, "clockSkew", 0, skewMillis)) {
+                ignored.add("Concord ignores clockSkew of mpJwt, and tolerates more; set " + JwtOptions.CLOCK_SKEW);
+            }
+            if (jwt.get("keyManagementKeyAlias").isPresent()) {
+                ignored.add(
+                        "Concord ignores keyManagementKeyAlias of mpJwt, and accepts only tokens without encryption");
+            }
+        }
+        return ignored;
+    }
+
+    private static boolean isWithin(Element element, String duration, long fromMillis, long belowMillis) {
+        return element.attributes().get(duration) instanceof Long millis
+                && millis >= fromMillis
+                && millis < belowMillis;
     }
 
     /** Returns whether this path of the server shows Concord to callers that the server has not checked. True if that is unknown. */

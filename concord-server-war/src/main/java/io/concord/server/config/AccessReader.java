@@ -49,17 +49,18 @@ final class AccessReader {
         if (enabled && provider) {
             requireProvider();
         }
+        var skew = Duration.ofSeconds(values.number(ConfigKey.AUTH_CLOCK_SKEW_SECONDS, 0, 300));
         return new AccessSettings(
                 enabled,
                 provider,
-                rules(),
-                Duration.ofSeconds(values.number(ConfigKey.AUTH_CLOCK_SKEW_SECONDS, 0, 300)),
+                rules(enabled && provider ? new JwtOptionsReader(values).read(skew) : JwtOptions.NONE),
+                skew,
                 secret,
                 access(ConfigKey.METRICS_ROLE),
                 access(ConfigKey.OPENAPI_ROLE));
     }
 
-    private ProviderRules rules() {
+    private ProviderRules rules(JwtOptions options) {
         var audiences = Stream.of(values.optional(AUDIENCES).orElse("").split(",", -1))
                 .map(String::strip)
                 .filter(audience -> !audience.isEmpty())
@@ -69,9 +70,18 @@ final class AccessReader {
                 audiences,
                 values.optional(PUBLIC_KEY_ALGORITHM).orElse(ProviderRules.ALGORITHM),
                 Duration.ofSeconds(values.number(ConfigKey.AUTH_TOKEN_LIFETIME_SECONDS_MAX, 60, LIFETIME_SECONDS_MAX)),
-                Duration.ofSeconds(values.number(ConfigKey.AUTH_TOKEN_AGE_SECONDS_MAX, 0, AGE_SECONDS_MAX)),
+                ageMax(options),
                 groups(),
-                Duration.ofSeconds(values.number(ConfigKey.AUTH_KEYS_REFRESH_SECONDS, 1, 240)));
+                Duration.ofSeconds(values.number(ConfigKey.AUTH_KEYS_REFRESH_SECONDS, 1, 240)),
+                options);
+    }
+
+    /** Returns the shorter of the two limits. */
+    private Duration ageMax(JwtOptions options) {
+        var own = Duration.ofSeconds(values.number(ConfigKey.AUTH_TOKEN_AGE_SECONDS_MAX, 0, AGE_SECONDS_MAX));
+        return options.ageMax()
+                .filter(age -> own.isZero() || age.compareTo(own) < 0)
+                .orElse(own);
     }
 
     private ProviderGroups groups() {

@@ -33,6 +33,11 @@ public record AccessSettings(
             PathAccess.READER,
             PathAccess.READER);
 
+    /** Returns the tolerance for tokens of the identity provider, which is at most {@link #clockSkew}. */
+    public Duration providerClockSkew() {
+        return rules.options().clockSkew().orElse(clockSkew);
+    }
+
     /** Returns the settings without the secret. */
     @Override
     public String toString() {

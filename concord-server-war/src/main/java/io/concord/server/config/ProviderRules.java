@@ -13,6 +13,7 @@ import java.util.Set;
  * @param ageMax time after {@code iat} when a token ends even before its {@code exp}; zero for no limit
  * @param groups how a token gets its groups and roles
  * @param keysRefresh time between two reads of the provider's keys
+ * @param options the optional settings of MicroProfile JWT; {@code ageMax} includes their limit
  */
 public record ProviderRules(
         String issuer,
@@ -21,7 +22,8 @@ public record ProviderRules(
         Duration lifetimeMax,
         Duration ageMax,
         ProviderGroups groups,
-        Duration keysRefresh) {
+        Duration keysRefresh,
+        JwtOptions options) {
     /** Default of {@code mp.jwt.verify.publickey.algorithm}. */
     static final String ALGORITHM = "RS256";
 
@@ -32,6 +34,14 @@ public record ProviderRules(
     /** Creates rules with the groups of MicroProfile JWT. */
     public ProviderRules(
             String issuer, Set<String> audiences, String algorithm, Duration lifetimeMax, Duration ageMax) {
-        this(issuer, audiences, algorithm, lifetimeMax, ageMax, ProviderGroups.STANDARD, Duration.ofMinutes(1));
+        this(
+                issuer,
+                audiences,
+                algorithm,
+                lifetimeMax,
+                ageMax,
+                ProviderGroups.STANDARD,
+                Duration.ofMinutes(1),
+                JwtOptions.NONE);
     }
 }

@@ -28,8 +28,13 @@ public final class TokenRefusal extends RequestFailure {
 
     /** Returns a refusal for a time in the token, with the clock of this node. */
     public static TokenRefusal ofTime(String why, Instant now, Duration clockSkew) {
+        return ofTime(why, now, clockSkew, "concord.auth.clock-skew-seconds");
+    }
+
+    /** Like {@link #ofTime(String, Instant, Duration)}, for a tolerance that comes from another setting. */
+    public static TokenRefusal ofTime(String why, Instant now, Duration clockSkew, String setting) {
         return new TokenRefusal(why + "; this node's clock shows " + now.truncatedTo(ChronoUnit.SECONDS)
-                + ", with a tolerance of " + clockSkew.toSeconds() + " s (concord.auth.clock-skew-seconds)");
+                + ", with a tolerance of " + clockSkew.toSeconds() + " s (" + setting + ")");
     }
 
     public String why() {

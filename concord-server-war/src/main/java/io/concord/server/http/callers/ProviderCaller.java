@@ -31,7 +31,10 @@ record ProviderCaller(ProviderClaims claims, TokenForm.Times times) {
             throw new TokenRefusal("it is not one of Concord's own, and no identity provider is"
                     + " configured (mp.jwt.verify.issuer)");
         }
-        return new TokenForm(access.rules(), access.clockSkew(), now).check(token);
+        access.rules().options().refusal().ifPresent(why -> {
+            throw new TokenRefusal(why);
+        });
+        return new TokenForm(access.rules(), access.providerClockSkew(), now).check(token);
     }
 
     /** @throws RequestFailure {@link ErrorCode#UNAUTHORIZED} if a claim is past the limits of the store */
@@ -39,7 +42,7 @@ record ProviderCaller(ProviderClaims claims, TokenForm.Times times) {
         return new CallerCache.Known(
                 caller(access.rules().groups()).signedByProvider(keyRemoved),
                 Optional.empty(),
-                times.expires().plus(access.clockSkew()));
+                times.expires().plus(access.providerClockSkew()));
     }
 
     private Caller caller(ProviderGroups settings) {

@@ -2,6 +2,7 @@ package io.concord.server.http.callers;
 
 import io.concord.core.format.Utf8;
 import io.concord.core.protocol.ErrorCode;
+import io.concord.server.config.JwtOptions;
 import io.concord.server.config.ProviderRules;
 import io.concord.server.json.JsonText;
 import io.concord.server.service.RequestFailure;
@@ -134,15 +135,15 @@ final class TokenForm {
     private Times checkTimes(JsonObject claims) {
         var expires = seconds(claims, "exp").orElseThrow(() -> new TokenRefusal("it must have 'exp'"));
         if (!now.isBefore(expires.plus(clockSkew))) {
-            throw TokenRefusal.ofTime("it has expired ('exp')", now, clockSkew);
+            throw refusalOfTime("it has expired ('exp')");
         }
         var begin = now.plus(clockSkew);
         seconds(claims, "nbf").filter(begin::isBefore).ifPresent(early -> {
-            throw TokenRefusal.ofTime("'nbf' must not be in the future", now, clockSkew);
+            throw refusalOfTime("'nbf' must not be in the future");
         });
         var issued = seconds(claims, "iat");
         issued.filter(begin::isBefore).ifPresent(early -> {
-            throw TokenRefusal.ofTime("'iat' must not be in the future", now, clockSkew);
+            throw refusalOfTime("'iat' must not be in the future");
         });
         var lifetimeMax = rules.lifetimeMax();
         if (expires.isAfter(now.plus(lifetimeMax))
@@ -150,15 +151,29 @@ final class TokenForm {
             throw new TokenRefusal("it must be valid for at most " + lifetimeMax.toSeconds()
                     + " s (concord.auth.token-lifetime-seconds-max); request one that expires sooner");
         }
+        return new Times(checkAge(issued).filter(expires::isAfter).orElse(expires), issued);
+    }
+
+    /** Returns when the token reaches its maximum age; empty if it has none. */
+    private Optional<Instant> checkAge(Optional<Instant> issued) {
+        var standardAge = rules.options().ageMax();
+        if (standardAge.isPresent() && issued.isEmpty()) {
+            throw new TokenRefusal("it must have 'iat', because " + JwtOptions.AGE + " is set");
+        }
         var tooOld = issued.filter(at -> !rules.ageMax().isZero()).map(at -> at.plus(rules.ageMax()));
         if (tooOld.filter(end -> !now.isBefore(end.plus(clockSkew))).isPresent()) {
-            throw TokenRefusal.ofTime(
-                    "'iat' must be at most " + rules.ageMax().toSeconds()
-                            + " s ago (concord.auth.token-age-seconds-max)",
-                    now,
-                    clockSkew);
+            var setting = standardAge.equals(Optional.of(rules.ageMax()))
+                    ? JwtOptions.AGE
+                    : "concord.auth.token-age-seconds-max";
+            throw refusalOfTime("'iat' must be at most " + rules.ageMax().toSeconds() + " s ago (" + setting + ")");
         }
-        return new Times(tooOld.filter(expires::isAfter).orElse(expires), issued);
+        return tooOld;
+    }
+
+    private TokenRefusal refusalOfTime(String why) {
+        return rules.options().clockSkew().isPresent()
+                ? TokenRefusal.ofTime(why, now, clockSkew, JwtOptions.CLOCK_SKEW)
+                : TokenRefusal.ofTime(why, now, clockSkew);
     }
 
     private static boolean isTexts(JsonArray array) {

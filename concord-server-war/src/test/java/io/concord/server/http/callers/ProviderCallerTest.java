@@ -8,6 +8,7 @@ import io.concord.core.access.Role;
 import io.concord.core.access.Rules;
 import io.concord.core.access.Verb;
 import io.concord.server.config.AccessSettings;
+import io.concord.server.config.JwtOptions;
 import io.concord.server.config.PathAccess;
 import io.concord.server.config.ProviderGroups;
 import io.concord.server.config.ProviderRules;
@@ -77,7 +78,14 @@ class ProviderCallerTest {
 
     private static Caller caller(ProviderGroups groups, String claims) {
         var rules = new ProviderRules(
-                "i", Set.of("a"), "RS256", Duration.ofDays(1), Duration.ZERO, groups, Duration.ofMinutes(1));
+                "i",
+                Set.of("a"),
+                "RS256",
+                Duration.ofDays(1),
+                Duration.ZERO,
+                groups,
+                Duration.ofMinutes(1),
+                JwtOptions.NONE);
         var access = new AccessSettings(
                 true, true, rules, Duration.ZERO, Optional.empty(), PathAccess.READER, PathAccess.READER);
         var token = Stream.of(
