@@ -11,6 +11,7 @@ const TITLES: Record<string, string> = {
     port: "Cluster port",
     fsync: "Disk sync",
     "provider-keys": "Provider keys",
+    "open-liberty": "Open Liberty",
 };
 const ICONS = { ok: CircleCheck, warning: TriangleAlert, problem: CircleAlert };
 

@@ -2975,7 +2975,7 @@ paths:
         This node asks the other members for their condition, and judges it with the checks of `bin/concord doctor`.
         It works without a leader. A member that does not answer within a second is reported as a finding.
         Callers share one result for a second, and the checks `port` and `round-trip` can be ten seconds old.
-        The check `provider-keys` covers only this node.
+        The checks `provider-keys` and `open-liberty` cover only this node.
       x-concord-role: concord-reader
       responses:
         '200':
@@ -7697,6 +7697,10 @@ components:
           format: int64
         gaps:
           description: One sentence for each protection that the hosting server lacks, with the line to add; missing for none
+          type: array
+          items: { type: string }
+        lostAids:
+          description: One sentence for each aid that does not work in the node's version of Open Liberty; missing for none
           type: array
           items: { type: string }
         electionTimeoutMillis:

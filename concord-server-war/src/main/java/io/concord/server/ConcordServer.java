@@ -5,6 +5,7 @@ import io.concord.server.config.ConfigReader;
 import io.concord.server.config.InvalidConfigurationException;
 import io.concord.server.config.NodeConfig;
 import io.concord.server.config.ShippedServer;
+import io.concord.server.http.admission.Aid;
 import io.concord.server.http.admission.ContainerGateInitializer;
 import io.concord.server.http.admission.PathGate;
 import io.concord.server.http.admission.StartQueue;
@@ -89,6 +90,7 @@ public class ConcordServer {
                 ThreadPoolStats.register(new LibertyConfiguration(context));
                 ClientPorts.requireFree(ConfigProvider.getConfig());
             }
+            Aid.setUpAll(context);
             var certificates = NodeCertificates.start(ConfigProvider.getConfig(), read, gauges);
             ends.push(certificates::close);
             var host = new LibertyHost(read, certificates, metrics, protections);

@@ -3,6 +3,7 @@ package io.concord.server;
 import io.concord.server.config.NodeConfig;
 import io.concord.server.config.OwnServerReader;
 import io.concord.server.config.ShippedServer;
+import io.concord.server.http.admission.Aid;
 import io.concord.server.http.callers.IdentityProvider;
 import io.concord.server.ops.NodeMetrics;
 import io.concord.server.provider.ProviderKeys;
@@ -53,6 +54,11 @@ record LibertyHost(
     @Override
     public List<String> gaps() {
         return protections.gaps();
+    }
+
+    @Override
+    public List<String> lostAids() {
+        return Aid.losses();
     }
 
     @Override

@@ -245,6 +245,7 @@ public final class Node implements AutoCloseable {
                         syncs,
                         host::certificates,
                         host::gaps,
+                        host::lostAids,
                         host::providerKeysReadAt,
                         expiringTokens::inUse,
                         member.peers(),

@@ -47,6 +47,11 @@ public interface NodeHost {
         return List.of();
     }
 
+    /** Returns a sentence for each aid that does not work in this version of the hosting server. */
+    default List<String> lostAids() {
+        return List.of();
+    }
+
     /** Returns when the identity provider's keys were last read; see {@link NodeDiagnosis}. */
     default Optional<Instant> providerKeysReadAt() {
         return Optional.empty();

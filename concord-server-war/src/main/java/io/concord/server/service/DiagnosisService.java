@@ -24,6 +24,7 @@ public final class DiagnosisService {
      * @param syncs durations of the log's latest syncs
      * @param certificates of the node's ports
      * @param gaps the protections that the hosting server lacks
+     * @param lostAids the aids that do not work in this version of the hosting server
      * @param peers contacts the other members
      */
     public record Instruments(
@@ -31,6 +32,7 @@ public final class DiagnosisService {
             RecentTimes syncs,
             Supplier<List<NodeDiagnosis.Certificate>> certificates,
             Supplier<List<String>> gaps,
+            Supplier<List<String>> lostAids,
             Supplier<Optional<Instant>> providerKeysReadAt,
             Supplier<List<ExpiringToken>> expiringTokens,
             PeerProbe peers,
@@ -103,6 +105,7 @@ public final class DiagnosisService {
                 instruments.syncs().spread(),
                 instruments.certificates().get(),
                 instruments.gaps().get(),
+                instruments.lostAids().get(),
                 instruments.providerKeysReadAt().get(),
                 instruments.expiringTokens().get(),
                 peers,

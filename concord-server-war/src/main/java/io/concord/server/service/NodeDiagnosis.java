@@ -21,6 +21,7 @@ import java.util.Optional;
  * @param syncs durations of the log's latest syncs; empty before the first
  * @param certificates of the node's ports
  * @param gaps one sentence for each protection that the hosting server lacks
+ * @param lostAids one sentence for each aid that does not work in its version of Open Liberty
  * @param providerKeysReadAt when it last read the identity provider's keys; the epoch if it never did, empty without a provider
  * @param expiringTokens of the clients that are connected to this node
  * @param peers the other members
@@ -38,6 +39,7 @@ public record NodeDiagnosis(
         Optional<RecentTimes.Spread> syncs,
         List<Certificate> certificates,
         List<String> gaps,
+        List<String> lostAids,
         Optional<Instant> providerKeysReadAt,
         List<ExpiringToken> expiringTokens,
         List<ProbedPeer> peers,
@@ -69,6 +71,7 @@ public record NodeDiagnosis(
     public NodeDiagnosis {
         certificates = List.copyOf(certificates);
         gaps = List.copyOf(gaps);
+        lostAids = List.copyOf(lostAids);
         peers = List.copyOf(peers);
     }
 }

@@ -51,6 +51,7 @@ public record SelfReport(
                         .map(one -> new MemberFacts.Certificate(one.port(), one.end()))
                         .toList(),
                 found.gaps(),
+                found.lostAids(),
                 found.providerKeysReadAt(),
                 found.expiringTokens());
     }

@@ -38,6 +38,7 @@ class DiagnosisServiceTest {
                     syncs,
                     () -> List.of(new NodeDiagnosis.Certificate("https", Optional.of(END))),
                     () -> List.of("Add a bell."),
+                    () -> List.of("Add a proxy."),
                     Optional::empty,
                     List::of,
                     () -> CompletableFuture.completedFuture(List.of(PEER)),
@@ -67,6 +68,7 @@ class DiagnosisServiceTest {
         assertThat(found.syncs().orElseThrow().max()).isEqualTo(Duration.ofMillis(3));
         assertThat(found.certificates()).containsExactly(new NodeDiagnosis.Certificate("https", Optional.of(END)));
         assertThat(found.gaps()).containsExactly("Add a bell.");
+        assertThat(found.lostAids()).containsExactly("Add a proxy.");
         assertThat(found.peers()).containsExactly(PEER);
     }
 

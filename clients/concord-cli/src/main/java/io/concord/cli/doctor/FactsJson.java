@@ -72,7 +72,8 @@ final class FactsJson {
                 disk(body.getJsonObject("disk")),
                 Optional.ofNullable(body.getJsonObject("sync")).map(FactsJson::sync),
                 body.getJsonArray("certificates").getValuesAs(FactsJson::certificate),
-                body.containsKey("gaps") ? body.getJsonArray("gaps").getValuesAs(JsonString::getString) : List.of(),
+                texts(body, "gaps"),
+                texts(body, "lostAids"),
                 Optional.ofNullable(body.getJsonNumber("providerKeysReadAt"))
                         .map(millis -> Instant.ofEpochMilli(millis.longValue())),
                 body.containsKey("expiringTokens")
@@ -127,6 +128,10 @@ final class FactsJson {
 
     private static Optional<String> text(JsonObject body, String name) {
         return Optional.ofNullable(body.getString(name, null));
+    }
+
+    private static List<String> texts(JsonObject body, String name) {
+        return body.containsKey(name) ? body.getJsonArray(name).getValuesAs(JsonString::getString) : List.of();
     }
 
     private static long number(JsonObject body, String name) {

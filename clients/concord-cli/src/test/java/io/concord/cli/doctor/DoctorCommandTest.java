@@ -66,6 +66,7 @@ class DoctorCommandTest {
         assertThat(out.toString().lines().map(line -> line.split(" +", -1)[0]))
                 .hasSize(EnumSet.complementOf(EnumSet.of(
                                         Check.PROTECTION,
+                                        Check.OPEN_LIBERTY,
                                         Check.NAMESPACE,
                                         Check.TOKEN,
                                         Check.CLUSTER,

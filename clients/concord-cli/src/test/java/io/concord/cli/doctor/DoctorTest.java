@@ -70,7 +70,28 @@ class DoctorTest {
         });
         assertThat(findings.stream().map(Finding::check).distinct())
                 .containsExactlyElementsOf(EnumSet.complementOf(EnumSet.of(
-                        Check.PROTECTION, Check.NAMESPACE, Check.TOKEN, Check.CLUSTER, Check.PROCESS, Check.PROGRESS)));
+                        Check.PROTECTION,
+                        Check.OPEN_LIBERTY,
+                        Check.NAMESPACE,
+                        Check.TOKEN,
+                        Check.CLUSTER,
+                        Check.PROCESS,
+                        Check.PROGRESS)));
+    }
+
+    @Test
+    void lost_aids_are_one_warning_that_says_what_is_lost() {
+        var answers = third(
+                AS_IT_IS,
+                HealthyMembers.change("\"peers\"", "\"lostAids\":[\"No limits.\",\"No sockets.\"],\"peers\""));
+
+        assertThat(findings(answers, Check.OPEN_LIBERTY)).singleElement().satisfies(finding -> {
+            assertThat(finding.subject()).isEqualTo(Subject.of("n3"));
+            assertThat(finding.verdict()).isEqualTo(Verdict.WARNING);
+            assertThat(finding.fault()).isEmpty();
+            assertThat(finding.measured().text()).isEqualTo("runs without 2 aids");
+            assertThat(finding.advice()).startsWith("No limits. No sockets.");
+        });
     }
 
     @Test
@@ -161,6 +182,7 @@ class DoctorTest {
                         third(change("\"version\":\"1.0\"", "\"version\":\"1.1\""), AS_IT_IS),
                         third(AS_IT_IS, change("\"java\":", "\"failure\":\"disk\",\"java\":")),
                         third(AS_IT_IS, change("\"java\":", "\"gaps\":[\"Add a bell.\"],\"java\":")),
+                        third(AS_IT_IS, change("\"java\":", "\"lostAids\":[\"Add a proxy.\"],\"java\":")),
                         third(AS_IT_IS, change(",\"roundTripMillis\":0.8,\"clockOffsetMillis\":0", "")),
                         third(
                                 AS_IT_IS,

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Puts a filter before the paths that Open Liberty serves. In the shipped server that is a {@link ContainerGate} before all of
  * them. In any other server it is Concord's {@link PathGate} before {@code /metrics} and {@code /openapi}, while Concord runs.
- * In the shipped server, this class also limits the {@link ParserTables} before the ports open.
+ * In the shipped server, this class also sets up each {@link Aid} before the ports open.
  *
  * <p>The server finds this class in the library that server.xml names in {@code bell}. That library and the WAR have separate
  * copies of it, so they share only types of the platform.
@@ -35,7 +35,7 @@ public final class ContainerGateInitializer implements ServletContainerInitializ
     @Override
     public void onStartup(@Nullable Set<Class<?>> classes, ServletContext context) {
         if (ShippedServer.isRunning()) {
-            ParserTables.limit(context);
+            Aid.setUpAll(context);
         }
         if (context.getInitParameter(NAME) != null) {
             if (!isCopyOf(context)) {

@@ -1,10 +1,11 @@
 package io.concord.server.http.admission;
 
-import jakarta.servlet.ServletContext;
-import java.lang.System.Logger.Level;
+import static io.concord.server.http.admission.LibertyClasses.field;
+
 import java.lang.reflect.Field;
 import java.util.AbstractList;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -13,11 +14,9 @@ import java.util.List;
  * request with a large version number is enough, because that number becomes the length of an array.
  *
  * <p>There is no setting for that. A new word joins the list {@code allKeys} before it joins the table, so this class replaces that
- * list by reflection, with the names of the fields in 26.0.0.5. {@code HttpVersionsIT} and {@code BadRequestsIT} fail if another
- * version has other names.
+ * list by reflection. {@code HttpVersionsIT} and {@code BadRequestsIT} check the effect.
  */
 final class ParserTables {
-    private static final System.Logger LOG = System.getLogger(ParserTables.class.getName());
     private static final String PACKAGE = "com.ibm.wsspi.http.channel.values.";
     private static final List<String> TABLES_OF_WORDS = List.of(
             "MethodValues",
@@ -38,80 +37,70 @@ final class ParserTables {
         boolean takes(Object word, int size) throws ReflectiveOperationException;
     }
 
+    private interface Change {
+        void apply() throws ReflectiveOperationException;
+    }
+
     private ParserTables() {}
 
-    /**
-     * Limits the tables for the whole server. A second call changes nothing. Only the shipped server gets this change.
-     *
-     * @param context of any application, by which the container's classes are found
-     */
-    static void limit(ServletContext context) {
-        try {
-            var container = context.getClass()
-                    .getClassLoader()
-                    .loadClass("com.ibm.ws.webcontainer.webapp.WebApp")
-                    .getClassLoader();
-            var versions = container.loadClass(PACKAGE + "VersionValues");
-            limitVersions(versions);
-            var name = field(versions.getClassLoader().loadClass("com.ibm.wsspi.genericbnf.GenericKeys"), "name");
-            for (var table : TABLES_OF_WORDS) {
-                guard(container.loadClass(PACKAGE + table), (word, size) -> {
-                    var fits = size < WORDS_MAX && name.get(word).toString().length() <= WORD_LENGTH_MAX;
-                    if (!fits) {
-                        // The request goes on. If it failed, a full table would lock out callers with a harmless word.
-                        name.set(word, IGNORED_WORD);
-                    }
-                    return fits;
-                });
-            }
-        } catch (ReflectiveOperationException | RuntimeException e) {
-            LOG.log(
-                    Level.WARNING,
-                    "the parser of this Open Liberty version cannot be limited, so that malformed requests can fill the"
-                            + " heap: put a proxy in front that refuses them",
-                    e);
+    /** Limits the tables for the whole server. It finds the fields of all tables before it changes the first one. */
+    static void limit(LibertyClasses classes) throws ReflectiveOperationException {
+        var versions = classes.named(PACKAGE + "VersionValues");
+        var changes = new ArrayList<Change>();
+        changes.add(guard(versions, (version, size) -> {
+            // Open Liberty answers this exception with 505.
+            throw new IllegalArgumentException("unknown version of HTTP");
+        }));
+        changes.add(removeOtherVersions(versions));
+        for (var tableName : TABLES_OF_WORDS) {
+            var table = classes.named(PACKAGE + tableName);
+            var name = field(table, "name", String.class);
+            changes.add(guard(table, (word, size) -> {
+                var fits = size < WORDS_MAX && name.get(word).toString().length() <= WORD_LENGTH_MAX;
+                if (!fits) {
+                    // The request goes on. If it failed, a full table would lock out callers with a harmless word.
+                    name.set(word, IGNORED_WORD);
+                }
+                return fits;
+            }));
+        }
+        for (var change : changes) {
+            change.apply();
         }
     }
 
     /** Leaves HTTP/1.0 and HTTP/1.1. Open Liberty would repeat any other version in its answer. */
-    private static void limitVersions(Class<?> versions) throws ReflectiveOperationException {
-        guard(versions, (version, size) -> {
-            // Open Liberty answers this exception with 505.
-            throw new IllegalArgumentException("unknown version of HTTP");
-        });
-        var table = field(versions, "myMatcher").get(null);
-        var byMajor = (Object[]) field(table.getClass(), "list").get(table);
-        for (var major = 0; major < byMajor.length; major++) {
-            if (major != 1) {
-                byMajor[major] = null;
-            }
+    private static Change removeOtherVersions(Class<?> versions) throws ReflectiveOperationException {
+        var table = field(versions, "myMatcher", Object.class).get(null);
+        var byMajor = (Object[]) field(table.getClass(), "list", Object[].class).get(table);
+        if (byMajor.length < 2 || byMajor[1] == null) {
+            throw new IllegalStateException("the table of versions has no row for HTTP/1");
         }
+        return () -> Arrays.setAll(byMajor, major -> major == 1 ? byMajor[major] : null);
     }
 
-    private static void guard(Class<?> table, Rule rule) throws ReflectiveOperationException {
-        var all = field(table, "allKeys");
-        // Open Liberty holds this lock while it adds a word.
-        synchronized (table) {
-            if (all.get(null) instanceof ArrayList<?> words) {
-                setConstant(all, new GuardedList(words, rule));
-            }
+    private static Change guard(Class<?> table, Rule rule) throws ReflectiveOperationException {
+        var all = field(table, "allKeys", List.class);
+        var type = all.get(null).getClass();
+        // The gate and the WAR have separate copies of GuardedList.
+        var isKnown = type == ArrayList.class || type.getName().equals(GuardedList.class.getName());
+        if (all.getType() != List.class || !isKnown) {
+            throw new IllegalStateException(all + " holds a " + type.getName() + ", and cannot be replaced");
         }
-    }
-
-    private static Field field(Class<?> type, String name) throws NoSuchFieldException {
-        var field = type.getDeclaredField(name);
-        field.setAccessible(true);
-        return field;
-    }
-
-    /** Sets a static final field, which {@link Field#set} refuses. */
-    private static void setConstant(Field constant, Object value) throws ReflectiveOperationException {
-        var type = ClassLoader.getPlatformClassLoader().loadClass("sun.misc.Unsafe");
-        var unsafe = field(type, "theUnsafe").get(null);
-        var base = type.getMethod("staticFieldBase", Field.class).invoke(unsafe, constant);
-        var offset = type.getMethod("staticFieldOffset", Field.class).invoke(unsafe, constant);
-        type.getMethod("putObjectVolatile", Object.class, long.class, Object.class)
-                .invoke(unsafe, base, offset, value);
+        // Field.set refuses a static final field.
+        var access = ClassLoader.getPlatformClassLoader().loadClass("sun.misc.Unsafe");
+        var unsafe = field(access, "theUnsafe", access).get(null);
+        var base = access.getMethod("staticFieldBase", Field.class).invoke(unsafe, all);
+        var offset = access.getMethod("staticFieldOffset", Field.class).invoke(unsafe, all);
+        var put = access.getMethod("putObjectVolatile", Object.class, long.class, Object.class);
+        return () -> {
+            // Open Liberty holds this lock while it adds a word.
+            synchronized (table) {
+                if (all.get(null) instanceof ArrayList<?> words) {
+                    put.invoke(unsafe, base, offset, new GuardedList(words, rule));
+                }
+            }
+        };
     }
 
     private static final class GuardedList extends AbstractList<Object> {

@@ -1,6 +1,7 @@
 package io.concord.server.http.admission;
 
-import io.concord.server.config.ShippedServer;
+import static io.concord.server.http.admission.LibertyClasses.field;
+
 import io.concord.server.http.requests.RequestContext;
 import jakarta.servlet.ServletRequest;
 import jakarta.servlet.ServletRequestWrapper;
@@ -14,26 +15,55 @@ import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the head of a request from Open Liberty's buffers. There is no API for this, so it depends on the names of internal
- * fields, as of 26.0.0.5; {@code AmbiguousRequestsIT} fails if another version has other names. This class then warns once, and
- * only the rules of {@link RequestHead} apply.
+ * fields. Without this {@link Aid}, only the rules of {@link RequestHead} apply. {@code AmbiguousRequestsIT} checks the effect.
  */
 public final class Wire {
     private static final System.Logger LOG = System.getLogger(Wire.class.getName());
-    private static final AtomicBoolean WARNED = new AtomicBoolean();
     private static final ConcurrentHashMap<String, Method> METHODS = new ConcurrentHashMap<>();
     private static final ConcurrentHashMap<String, Field> FIELDS = new ConcurrentHashMap<>();
 
     /** Attribute in which another container gives the head as it was received, one character for each byte. */
     public static final String RECEIVED = "io.concord.received";
 
+    private static volatile boolean readsBytes = true;
+    private static volatile boolean findsSockets = true;
+
     private Wire() {}
+
+    static void setUp(LibertyClasses classes) {
+        readsBytes = Aid.REQUEST_BYTES.setUp(Wire::requireBuffers, classes);
+        findsSockets = Aid.CALLER_SOCKET.setUp(Wire::requireSockets, classes);
+    }
+
+    static void requireBuffers(LibertyClasses classes) throws ReflectiveOperationException {
+        var message = messageType(classes);
+        field(message, "parseIndex", int.class);
+        var buffer = field(message, "parseBuffers", Object[].class).getType().getComponentType();
+        if (buffer.getMethod("getWrappedByteBuffer").getReturnType() != ByteBuffer.class) {
+            throw new NoSuchMethodException("ByteBuffer " + buffer.getName() + ".getWrappedByteBuffer()");
+        }
+    }
+
+    /** The bundle for TLS is out of reach here, so the first request that needs its field checks it. */
+    static void requireSockets(LibertyClasses classes) throws ReflectiveOperationException {
+        field(field(messageType(classes), "myHSC", Object.class).getType(), "myTSC", Object.class);
+        var link = classes.named("com.ibm.ws.tcpchannel.internal.TCPConnLink");
+        field(field(link, "socketIOChannel", Object.class).getType(), "channel", SocketChannel.class);
+    }
+
+    /** Checks the way from a servlet's request to its message. */
+    private static Class<?> messageType(LibertyClasses classes) throws ReflectiveOperationException {
+        classes.named("com.ibm.ws.webcontainer.srt.SRTServletRequest").getMethod("getIRequest");
+        field(classes.named("com.ibm.ws.webcontainer.osgi.request.IRequestImpl"), "request", Object.class);
+        field(classes.named("com.ibm.ws.http.dispatcher.internal.channel.HttpRequestImpl"), "message", Object.class);
+        return classes.named("com.ibm.ws.http.channel.internal.HttpRequestMessageImpl");
+    }
 
     /**
      * Refuses a request whose head can be read in more than one way. If the body is chunked, the connection is closed after the
@@ -61,10 +91,13 @@ public final class Wire {
             }
             var container = invoke(unwrapped, "getIRequest");
             var message = value(value(container, "request"), "message");
-            if (ShippedServer.isRunning()) {
-                KeptConnections.prepare(message);
+            if (findsSockets) {
+                request.setAttribute(
+                        RequestContext.DISCONNECTED, (Supplier<BooleanSupplier>) () -> disconnected(message));
             }
-            request.setAttribute(RequestContext.DISCONNECTED, (Supplier<BooleanSupplier>) () -> disconnected(message));
+            if (!readsBytes) {
+                return Optional.empty();
+            }
             var buffers = (Object[]) value(message, "parseBuffers");
             var last = (Integer) value(message, "parseIndex");
             var text = new StringBuilder();
@@ -73,13 +106,8 @@ public final class Wire {
             }
             return Optional.of(text.toString());
         } catch (ReflectiveOperationException | RuntimeException e) {
-            if (!WARNED.getAndSet(true)) {
-                LOG.log(
-                        Level.WARNING,
-                        "the request buffers of this Open Liberty version cannot be read, so that requests that can be read"
-                                + " in two ways may be accepted: put a proxy in front that refuses them",
-                        e);
-            }
+            // The next request is read again, so that no caller can switch the check off.
+            Aid.REQUEST_BYTES.lose(e);
             return Optional.empty();
         }
     }
@@ -90,7 +118,10 @@ public final class Wire {
             boolean isEncrypted = link.getClass().getSimpleName().equals("SSLConnectionLink");
             var socket = value(isEncrypted ? value(link, "deviceServiceContext") : link, "socketIOChannel");
             return new CallerSocket((SocketChannel) value(socket, "channel"), isEncrypted)::isClosed;
-        } catch (ReflectiveOperationException | RuntimeException e) {
+        } catch (ReflectiveOperationException e) {
+            Aid.CALLER_SOCKET.lose(e);
+            return () -> false;
+        } catch (RuntimeException e) {
             LOG.log(Level.DEBUG, "the socket of a request cannot be found, so its caller counts as connected", e);
             return () -> false;
         }
@@ -122,26 +153,13 @@ public final class Wire {
         var key = of.getClass().getName() + "." + name;
         var field = FIELDS.get(key);
         if (field == null) {
-            field = field(of.getClass(), name);
+            field = field(of.getClass(), name, Object.class);
             FIELDS.put(key, field);
         }
         var found = field.get(of);
         if (found == null) {
-            throw new NoSuchFieldException(key + " is null");
+            throw new IllegalStateException(key + " is null");
         }
         return found;
-    }
-
-    private static Field field(Class<?> type, String name) throws NoSuchFieldException {
-        for (Class<?> each = type; each != null; each = each.getSuperclass()) {
-            try {
-                var field = each.getDeclaredField(name);
-                field.setAccessible(true);
-                return field;
-            } catch (NoSuchFieldException e) {
-                // The field may be in a superclass.
-            }
-        }
-        throw new NoSuchFieldException(type + "." + name);
     }
 }

@@ -46,6 +46,9 @@ final class DiagnosisJson {
         if (!found.gaps().isEmpty()) {
             object.add("gaps", JSON.createArrayBuilder(found.gaps()));
         }
+        if (!found.lostAids().isEmpty()) {
+            object.add("lostAids", JSON.createArrayBuilder(found.lostAids()));
+        }
         return object;
     }
 

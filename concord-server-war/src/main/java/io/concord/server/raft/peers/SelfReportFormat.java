@@ -128,7 +128,9 @@ final class SelfReportFormat {
                 optional(in, () -> sync(in)),
                 list(in.u16(), () -> certificate(in)),
                 list(in.u16(), in::string),
-                // The age of the provider's keys is not sent: released members refuse a longer report.
+                // The lost aids and the age of the provider's keys are not sent: released members refuse a longer
+                // report.
+                List.of(),
                 Optional.empty(),
                 tokens);
     }

@@ -17,7 +17,7 @@ class DiagnosisJsonTest {
     private static final Instant NOW = Instant.parse("2026-01-01T12:00:00Z");
 
     private static JsonObject body(
-            Optional<RecentTimes.Spread> syncs, ProbedPeer peer, Optional<Instant> end, String... gaps) {
+            Optional<RecentTimes.Spread> syncs, ProbedPeer peer, Optional<Instant> end, String... advice) {
         return DiagnosisJson.described(new NodeDiagnosis(
                         "n1",
                         "17",
@@ -29,7 +29,8 @@ class DiagnosisJsonTest {
                         new NodeDiagnosis.Disk(4, 3, 2, 1),
                         syncs,
                         List.of(new NodeDiagnosis.Certificate("cluster", end)),
-                        List.of(gaps),
+                        List.of(advice),
+                        List.of(advice),
                         Optional.empty(),
                         List.of(),
                         List.of(peer),
@@ -55,7 +56,7 @@ class DiagnosisJsonTest {
                         .concat("'roundTripMillis':0.812,'clockOffsetMillis':-3}],'alarm':'look',")
                         .concat(
                                 "'sync':{'count':9,'overMillis':4000,'p50Millis':1.234,'p99Millis':2.0,'maxMillis':3.0},")
-                        .concat("'gaps':['Add a bell.']}")
+                        .concat("'gaps':['Add a bell.'],'lostAids':['Add a bell.']}")
                         .replace('\'', '"'));
     }
 
@@ -65,7 +66,7 @@ class DiagnosisJsonTest {
 
         var body = body(Optional.empty(), peer, Optional.empty());
 
-        assertThat(body).doesNotContainKeys("failure", "sync", "gaps");
+        assertThat(body).doesNotContainKeys("failure", "sync", "gaps", "lostAids");
         assertThat(body.getJsonArray("certificates")).hasToString("[{\"port\":\"cluster\"}]");
         assertThat(body.getJsonArray("peers")).hasToString("[{\"id\":\"n2\",\"address\":\"\"}]");
     }

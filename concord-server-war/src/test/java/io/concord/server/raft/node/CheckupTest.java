@@ -143,6 +143,7 @@ class CheckupTest {
                         new RecentTimes(System::nanoTime),
                         () -> certificates,
                         () -> List.of(gaps),
+                        List::of,
                         Optional::empty,
                         List::of,
                         node.peers(),

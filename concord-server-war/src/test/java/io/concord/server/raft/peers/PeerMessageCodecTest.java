@@ -100,6 +100,7 @@ class PeerMessageCodecTest {
                         Optional.of(new MemberFacts.Sync(9, Duration.ofMinutes(8), 0.5, 1.5, 2.5)),
                         List.of(new MemberFacts.Certificate("https", Optional.of(now.plusSeconds(60)))),
                         List.of("Add a bell."),
+                        List.of(),
                         Optional.empty(),
                         List.of(tokens)),
                 List.of(new MemberFacts.Peer("n3", "h3:7800", Optional.of("open"), Optional.of(0.8), Optional.of(-7L))),

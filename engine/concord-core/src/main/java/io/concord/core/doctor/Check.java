@@ -46,6 +46,8 @@ public enum Check {
     PROVIDER_KEYS,
     /** Whether the server that hosts a member lacks a protection. Only a problem is reported. */
     PROTECTION,
+    /** Whether a member has lost an aid that needs private fields of Open Liberty. Only a warning is reported. */
+    OPEN_LIBERTY,
     /** Versions of Concord and Java that the members run. */
     VERSION;
 

@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Checks what one member reports about itself: its state, fsync, disk, log, memory, certificates, keys and protections. */
+/** Checks what one member reports about itself: its state, fsync, disk, log, memory, certificates, keys, protections and aids. */
 final class ConditionChecks {
     private static final double PERCENT = 100;
 
@@ -23,7 +23,8 @@ final class ConditionChecks {
                         Stream.of(disk(member), log(member), memory(member, store.evictableBytes())),
                         condition.certificates().stream().map(certificate -> certificate(member, certificate)),
                         condition.providerKeysReadAt().stream().map(readAt -> providerKeys(member, readAt)),
-                        protection(member).stream())
+                        protection(member).stream(),
+                        lostAids(member))
                 .flatMap(findings -> findings);
     }
 
@@ -169,6 +170,18 @@ final class ConditionChecks {
                 Measure.words("runs in a server that lacks " + gaps.size()
                         + (gaps.size() == 1 ? " protection" : " protections")),
                 String.join(" ", gaps)));
+    }
+
+    private static Stream<Finding> lostAids(MemberFacts member) {
+        var losses = member.condition().lostAids();
+        if (losses.isEmpty()) {
+            return Stream.empty();
+        }
+        return Stream.of(Finding.warning(
+                Check.OPEN_LIBERTY,
+                Subject.of(member.id()),
+                Measure.words("runs without " + losses.size() + (losses.size() == 1 ? " aid" : " aids")),
+                String.join(" ", losses) + " Its log has the cause (docs/reference/deployment.md)"));
     }
 
     private static Finding certificate(MemberFacts member, MemberFacts.Certificate certificate) {

@@ -124,6 +124,7 @@ public record MemberFacts(
      * @param failure why it has stopped itself; empty if it has not
      * @param alarm what an operator must look at; empty if there is nothing
      * @param gaps one sentence for each protection that its hosting server lacks, with the line to add
+     * @param lostAids one sentence for each aid that does not work in its version of Open Liberty
      * @param providerKeysReadAt when it last read the identity provider's keys; the epoch if it never did, empty if it reports none
      */
     public record Condition(
@@ -137,6 +138,7 @@ public record MemberFacts(
             Optional<Sync> sync,
             List<Certificate> certificates,
             List<String> gaps,
+            List<String> lostAids,
             Optional<Instant> providerKeysReadAt,
             List<ExpiringToken> expiringTokens) {}
 

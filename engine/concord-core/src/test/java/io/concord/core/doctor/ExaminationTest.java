@@ -70,7 +70,13 @@ class ExaminationTest {
         });
         assertThat(findings.stream().map(Finding::check).distinct())
                 .containsExactlyElementsOf(EnumSet.complementOf(EnumSet.of(
-                        Check.PROTECTION, Check.TOKEN, Check.NAMESPACE, Check.CLUSTER, Check.PROCESS, Check.PROGRESS)));
+                        Check.PROTECTION,
+                        Check.OPEN_LIBERTY,
+                        Check.TOKEN,
+                        Check.NAMESPACE,
+                        Check.CLUSTER,
+                        Check.PROCESS,
+                        Check.PROGRESS)));
     }
 
     @Test

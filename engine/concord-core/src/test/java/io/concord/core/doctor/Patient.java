@@ -101,6 +101,7 @@ final class Patient {
                 Optional.of(new Sync(1_024, Duration.ofSeconds(512), 1, syncP99Millis, syncMaxMillis)),
                 List.of(new Certificate("https", httpsEnd), new Certificate("cluster", clusterEnd)),
                 gaps,
+                List.of(),
                 Optional.of(keysReadAt),
                 expiringTokens);
         return new MemberFacts(endpoint, clocks, view, condition, List.copyOf(peers.values()));
