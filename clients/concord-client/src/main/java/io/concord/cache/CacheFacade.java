@@ -399,9 +399,11 @@ final class CacheFacade implements EngineCache {
             var failure = value != null
                     ? e
                     : new UnsupportedKeyException(
-                            e.getMessage() + ". This call was an eviction, so first check that it has the key of the cached method",
+                            e.getMessage()
+                                    + ". This call was an eviction, so first check that it has the key of the cached method",
                             e);
-            return evictAll(key, entries().namesToEvict(key)).thenCompose(evicted -> CompletableFuture.failedFuture(failure));
+            return evictAll(key, entries().namesToEvict(key))
+                    .thenCompose(evicted -> CompletableFuture.failedFuture(failure));
         }
     }
 
@@ -564,7 +566,12 @@ final class CacheFacade implements EngineCache {
 
     private CompletionStage<Boolean> evict(Object key, Function<EntrySlot, CompletionStage<Boolean>> eviction) {
         cache.spellings().noteEviction(key);
-        return values().evict(key, () -> change(key, null, slot -> cache.spellings().removeWith(rules(), key, false, () -> eviction.apply(slot))));
+        return values().evict(
+                        key,
+                        () -> change(
+                                key,
+                                null,
+                                slot -> cache.spellings().removeWith(rules(), key, false, () -> eviction.apply(slot))));
     }
 
     @Override

@@ -281,7 +281,9 @@ public record TransactionalCall(
     /** A local put waits for the commit, and keeps the object itself. The put of a suspended transaction would not wait. */
     CompletionStage<?> putLocalResult(EntrySlot slot, Object result, long stamp) {
         var transaction = call.transaction();
-        return transaction != null && Suspensions.include(transaction) ? evict(slot) : put(slot, result, Set.of(), stamp);
+        return transaction != null && Suspensions.include(transaction)
+                ? evict(slot)
+                : put(slot, result, Set.of(), stamp);
     }
 
     /** The result takes the place of its method's eviction in the transaction. Without a valid stamp, that eviction stays. */
@@ -292,7 +294,8 @@ public record TransactionalCall(
         }
         CacheChange put;
         try {
-            put = CacheChange.putting(cache, slot.scope(), slot.holdResult(result, allTags(slot, result, Set.of())), stamp);
+            put = CacheChange.putting(
+                    cache, slot.scope(), slot.holdResult(result, allTags(slot, result, Set.of())), stamp);
         } catch (RuntimeException e) {
             cache.notStored(e);
             return Stages.DONE;

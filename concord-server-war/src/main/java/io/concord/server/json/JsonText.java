@@ -23,8 +23,8 @@ public final class JsonText {
     private static final JsonParserFactory PARSERS = JSON.createParserFactory(Map.of(LENGTH_MAX, Integer.MAX_VALUE));
 
     /** Refuses objects that have a name twice, but ignores what comes after the value. */
-    private static final JsonReaderFactory UNIQUE =
-            JSON.createReaderFactory(Map.of(JsonConfig.KEY_STRATEGY, JsonConfig.KeyStrategy.NONE, LENGTH_MAX, Integer.MAX_VALUE));
+    private static final JsonReaderFactory UNIQUE = JSON.createReaderFactory(
+            Map.of(JsonConfig.KEY_STRATEGY, JsonConfig.KeyStrategy.NONE, LENGTH_MAX, Integer.MAX_VALUE));
 
     /** jq and serde stop at 128 levels, and an answer adds its own. */
     private static final int EMBEDDED_DEPTH_MAX = 100;

@@ -25,8 +25,11 @@ final class JsonReading {
     private static final int ANSWER_DEPTH_MAX = NodeLimits.JSON_DEPTH_MAX + 100;
 
     /** This class counts the levels itself, so that it can name the limit. An answer can be as long as its values. */
-    private static final JsonParserFactory PARSERS =
-            JSON.createParserFactory(Map.of("org.eclipse.parsson.maxDepth", Integer.MAX_VALUE, "org.eclipse.parsson.maxParsingLimit", Integer.MAX_VALUE));
+    private static final JsonParserFactory PARSERS = JSON.createParserFactory(Map.of(
+            "org.eclipse.parsson.maxDepth",
+            Integer.MAX_VALUE,
+            "org.eclipse.parsson.maxParsingLimit",
+            Integer.MAX_VALUE));
 
     private JsonReading() {}
 

@@ -24,7 +24,8 @@ final class JsonTokens {
     static final JsonProvider JSON = JsonProvider.provider();
 
     /** An export can be longer than the parser's default limit, and only one token of it is in memory. */
-    private static final JsonParserFactory PARSERS = JSON.createParserFactory(Map.of("org.eclipse.parsson.maxParsingLimit", Integer.MAX_VALUE));
+    private static final JsonParserFactory PARSERS =
+            JSON.createParserFactory(Map.of("org.eclipse.parsson.maxParsingLimit", Integer.MAX_VALUE));
 
     /** The parser itself fails at the next level. */
     private static final int DEPTH_MAX = NodeLimits.JSON_DEPTH_MAX;

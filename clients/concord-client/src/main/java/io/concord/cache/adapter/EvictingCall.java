@@ -1,14 +1,14 @@
 package io.concord.cache.adapter;
 
+import io.concord.cache.backend.Backend.Put;
 import io.concord.cache.backend.Stages;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CacheTransaction.Outcome;
 import io.concord.jcache.api.CallContext;
-import io.concord.cache.backend.Backend.Put;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -61,13 +61,16 @@ public final class EvictingCall {
     /** Call this just before a method that evicts a key and caches its result there. Returns the step that takes that result. */
     public Function<Object, CompletionStage<?>> awaitResult(PlainDirectCache cache, Object key) {
         var ofDatabase = cache.transaction();
-        var put = PendingPut.ofMethod(ofDatabase == null ? new CallContext() {} : new CallContext.Fixed(cache, ofDatabase));
+        var put = PendingPut.ofMethod(
+                ofDatabase == null ? new CallContext() {} : new CallContext.Fixed(cache, ofDatabase));
         var stamp = ofSharedResult;
         return result -> cache.changeAsync(
                 transactions.get(0),
                 view -> cache.tolerating(
                         view,
-                        view.isLocal() ? put.startAsResult(view, key, result) : view.putResult(key, result, stamp.get()),
+                        view.isLocal()
+                                ? put.startAsResult(view, key, result)
+                                : view.putResult(key, result, stamp.get()),
                         RuntimeException.class));
     }
 

@@ -3,7 +3,6 @@ package io.concord.cache.shared;
 import static io.concord.cache.backend.Backend.Put.ANY_TIME;
 import static io.concord.cache.backend.Backend.Put.CHANGED;
 
-import java.util.concurrent.atomic.AtomicLong;
 import io.concord.cache.backend.Backend.EntrySlot;
 import io.concord.cache.backend.Backend.FillResult;
 import io.concord.cache.backend.Backend.Held;
@@ -31,6 +30,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -64,7 +64,8 @@ class FilteredInput extends ObjectInputStream {
     }
 
     /** Reads the annotation of a class, see {@link CheckedOutput#nameSubtypes}. It creates no object, and initializes no class. */
-    static <T extends InputStream & DataInput> void meetSubtypes(T annotation, AllowList allowed, ClassLoader loader) throws IOException {
+    static <T extends InputStream & DataInput> void meetSubtypes(T annotation, AllowList allowed, ClassLoader loader)
+            throws IOException {
         while (annotation.read() == CheckedOutput.SUBTYPE) {
             var name = annotation.readUTF();
             try {

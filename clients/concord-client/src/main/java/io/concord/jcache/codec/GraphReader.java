@@ -22,8 +22,8 @@ import io.concord.jcache.codec.StreamGraph.Description;
 import io.concord.jcache.codec.StreamGraph.Item;
 import io.concord.jcache.codec.StreamGraph.Text;
 import java.io.ByteArrayInputStream;
-import java.io.DataInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.StreamCorruptedException;
 import java.nio.ByteBuffer;
@@ -145,7 +145,8 @@ final class GraphReader {
                 data.write(block, header, block.length - header);
             }
         }
-        FilteredInput.meetSubtypes(new DataInputStream(new ByteArrayInputStream(data.toByteArray())), serial.allowed(), serial.loader());
+        FilteredInput.meetSubtypes(
+                new DataInputStream(new ByteArrayInputStream(data.toByteArray())), serial.allowed(), serial.loader());
     }
 
     private WrittenClass.Slot slot(Item description) throws IOException {

@@ -44,7 +44,8 @@ record TaggedValueCodec<V>(Class<V> type, Serial serial, long compressFromBytes,
         try {
             return uncompressed(value, resultType);
         } catch (CacheException e) {
-            if (e.getCause() instanceof RefusedClassesException refusal && refusal.classes.stream().allMatch(this::mayTry)) {
+            if (e.getCause() instanceof RefusedClassesException refusal
+                    && refusal.classes.stream().allMatch(this::mayTry)) {
                 new TaggedValueCodec<>(type, serial.assuming(refusal.classes), 0, roundTrip)
                         .uncompressed(value, resultType);
             }
@@ -82,7 +83,8 @@ record TaggedValueCodec<V>(Class<V> type, Serial serial, long compressFromBytes,
             return tagged(KeyTags.ENUM, Enums.text(constant, serial).getBytes(StandardCharsets.UTF_8));
         }
         if (value instanceof Enum && serial.allowed().hasSharedPreset()) {
-            // With the mark, the cached method of an earlier client that refuses this enum has a miss, as it has for the usual form.
+            // With the mark, the cached method of an earlier client that refuses this enum has a miss, as it has for
+            // the usual form.
             var stream = serial.write(value).bytes();
             ExtendedStream.mark(stream);
             return tagged(KeyTags.OBJECT, stream);

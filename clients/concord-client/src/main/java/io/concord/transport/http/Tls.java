@@ -6,10 +6,12 @@ import io.concord.settings.TlsSettings;
 import java.io.ByteArrayInputStream;
 import java.io.EOFException;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.KeyStoreException;
+import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.util.Collections;
 import java.util.List;
@@ -124,7 +126,13 @@ public final class Tls {
     private static KeyStore pem(byte[] bytes) throws IOException, GeneralSecurityException {
         var trusted = KeyStore.getInstance("PKCS12");
         trusted.load(null, null);
-        var in = new ByteArrayInputStream(SavedText.pem(bytes));
+        var pem = SavedText.pem(bytes);
+        var text = new String(pem, StandardCharsets.ISO_8859_1);
+        // Java 25 would skip a last block that is cut off.
+        if (text.lastIndexOf("-----BEGIN ") > text.lastIndexOf("-----END ")) {
+            throw new CertificateException("the file ends within a certificate");
+        }
+        var in = new ByteArrayInputStream(pem);
         for (var certificate : CertificateFactory.getInstance("X.509").generateCertificates(in)) {
             trusted.setCertificateEntry("trusted-" + trusted.size(), certificate);
         }
