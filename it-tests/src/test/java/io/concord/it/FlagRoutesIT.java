@@ -291,7 +291,9 @@ class FlagRoutesIT {
             put("large-" + i, "{'variants': {'x': [" + "1,".repeat(100_000) + "1]}, 'defaultVariant': 'x'}");
         }
 
-        assertThat(results("{}")).containsExactly("x", "x", "GENERAL");
+        put("switch", "{'variants': {'on': true}, 'defaultVariant': 'on'}");
+
+        assertThat(results("{}")).containsExactly("x", "x", "GENERAL", "on");
     }
 
     @Test

@@ -33,17 +33,17 @@ class JwtSettingsIT {
     private static final String ISSUER = "https://login.example/";
     private static final String CLUSTER = "jwt-settings";
 
-    /** Times are seconds from now. The last two columns are the status with each {@link Setup}. */
+    /** Times are seconds from now. The last column is the status with {@link Setup#TIMES}. */
     private static final String TOKENS = """
-            fresh                     | concord | iat=0 exp=600        | 200 | 401
-            for the second audience   | shop    | iat=0 exp=600        | 200 | 401
-            for another audience      | billing | iat=0 exp=600        | 401 | 401
-            older than the age        | concord | iat=-40 exp=600      | 401 | 401
-            without iat               | concord | exp=600              | 401 | 401
-            expired beyond the skew   | concord | iat=-13 exp=-12      | 401 | 401
-            early within the skew     | concord | iat=5 exp=600        | 200 | 401
-            early beyond the skew     | concord | iat=28 exp=600       | 401 | 401
-            nbf beyond the skew       | concord | iat=0 nbf=28 exp=600 | 401 | 401
+            fresh                     | concord | iat=0 exp=600        | 200
+            for the second audience   | shop    | iat=0 exp=600        | 200
+            for another audience      | billing | iat=0 exp=600        | 401
+            older than the age        | concord | iat=-40 exp=600      | 401
+            without iat               | concord | exp=600              | 401
+            expired beyond the skew   | concord | iat=-13 exp=-12      | 401
+            early within the skew     | concord | iat=5 exp=600        | 200
+            early beyond the skew     | concord | iat=28 exp=600       | 401
+            nbf beyond the skew       | concord | iat=0 nbf=28 exp=600 | 401
             """;
 
     enum Setup {
@@ -111,6 +111,9 @@ class JwtSettingsIT {
             server.awaitStatus("/concord/health/ready", 200);
 
             check(setup, node.endpoint(), "/concord", server.log());
+            softly.assertThat(status(node.endpoint(), "/concord" + SelfIT.SELF, token("concord", "iat=0 exp=600")))
+                    .as("an unsupported setting locks no caller out")
+                    .isEqualTo(200);
             for (var attribute : List.of("tokenAge", "clockSkew")) {
                 softly.assertThat(server.log().contains("Concord ignores " + attribute))
                         .as("warning that %s is stricter than the settings", attribute)
@@ -134,11 +137,14 @@ class JwtSettingsIT {
         var own = ownToken(node + context);
         softly.assertThat(log.lines().filter(line -> line.contains("is not supported")))
                 .anyMatch(line -> line.contains(setup.unsupported));
-        for (var row : TOKENS.lines().map(line -> line.split(" *\\| ", -1)).toList()) {
+        for (var row : (setup == Setup.TIMES ? TOKENS : "")
+                .lines()
+                .map(line -> line.split(" *\\| ", -1))
+                .toList()) {
             for (var path : List.of(context + SelfIT.SELF, "/metrics")) {
                 softly.assertThat(status(node, path, token(row[1], row[2])))
                         .as("%s at %s", row[0], path)
-                        .isEqualTo(Integer.parseInt(row[3 + setup.ordinal()]));
+                        .isEqualTo(Integer.parseInt(row[3]));
             }
         }
         if (setup == Setup.TIMES) {

@@ -10,15 +10,12 @@ import java.util.Optional;
  *
  * @param ageMax {@link #AGE}; a token must then have {@code iat}
  * @param clockSkew {@link #CLOCK_SKEW}, if it is less than Concord's own tolerance
- * @param refusal why all tokens of the provider are refused: a setting has a rule that Concord cannot check
  * @param warnings a sentence for each setting that does not have its specified effect
  */
-public record JwtOptions(
-        Optional<Duration> ageMax, Optional<Duration> clockSkew, Optional<String> refusal, List<String> warnings) {
+public record JwtOptions(Optional<Duration> ageMax, Optional<Duration> clockSkew, List<String> warnings) {
     public static final String AGE = "mp.jwt.verify.token.age";
     public static final String CLOCK_SKEW = "mp.jwt.verify.clock.skew";
-    public static final JwtOptions NONE =
-            new JwtOptions(Optional.empty(), Optional.empty(), Optional.empty(), List.of());
+    public static final JwtOptions NONE = new JwtOptions(Optional.empty(), Optional.empty(), List.of());
 
     public JwtOptions {
         warnings = List.copyOf(warnings);

@@ -24,8 +24,11 @@ final class JwtOptionsReader {
 
     /** @param ownSkew the value of {@link ConfigKey#AUTH_CLOCK_SKEW_SECONDS} */
     JwtOptions read(Duration ownSkew) {
-        var refusal = refusal();
-        refusal.ifPresent(warnings::add);
+        warnOf(
+                DECRYPTION_KEY,
+                any -> true,
+                "Concord does not decrypt tokens, and does not require that they are encrypted");
+        warnOf(AGE, any -> seconds(AGE).isEmpty(), "it must be a whole number of seconds, so Concord ignores it");
         warnOf("mp.jwt.token.header", header -> !header.equalsIgnoreCase("Authorization"), ONLY_HEADER);
         warnOf("mp.jwt.token.cookie", any -> true, ONLY_HEADER);
         warnOf("mp.jwt.decrypt.key.algorithm", any -> true, "Concord does not decrypt tokens");
@@ -43,20 +46,7 @@ final class JwtOptionsReader {
                         + "), so Concord tolerates " + ownSkew.toSeconds() + " s; change one of the two settings");
         // As in Open Liberty, an age of 0 or less is no limit.
         var age = seconds(AGE).filter(given -> given.toSeconds() > 0);
-        return new JwtOptions(age, skew.filter(given -> !given.equals(ownSkew)), refusal, warnings);
-    }
-
-    /** Any caller can read the reason, so it has no value of a setting. */
-    private Optional<String> refusal() {
-        var effect = ", so Concord refuses all tokens of the identity provider; ";
-        if (values.optional(DECRYPTION_KEY).isPresent()) {
-            return Optional.of(DECRYPTION_KEY + " is not supported. It allows only encrypted tokens" + effect
-                    + "remove it, or set it only for the applications that need it");
-        }
-        if (values.optional(AGE).isPresent() && seconds(AGE).isEmpty()) {
-            return Optional.of(AGE + " is not a whole number of seconds" + effect + "correct it");
-        }
-        return Optional.empty();
+        return new JwtOptions(age, skew.filter(given -> !given.equals(ownSkew)), warnings);
     }
 
     private void warnOf(String key, Predicate<String> unsupported, String effect) {

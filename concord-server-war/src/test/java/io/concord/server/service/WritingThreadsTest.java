@@ -14,14 +14,11 @@ import org.junit.jupiter.api.Test;
 class WritingThreadsTest {
     private final AtomicBoolean none = new AtomicBoolean();
     private final AtomicLong nanos = new AtomicLong();
-    private final WritingThreads threads = new WritingThreads(2, 10, nanos::get, task -> new Thread(task) {
-        @Override
-        public synchronized void start() {
-            if (none.get()) {
-                throw new OutOfMemoryError("unable to create native thread");
-            }
-            super.start();
+    private final WritingThreads threads = new WritingThreads(2, 10, nanos::get, task -> {
+        if (none.get()) {
+            throw new OutOfMemoryError("unable to create native thread");
         }
+        return new Thread(task);
     });
 
     @AfterEach

@@ -121,6 +121,7 @@ class BackupCommandTest {
             cut[0]++;
             exchange.sendResponseHeaders(200, whole.length);
             exchange.getResponseBody().write(whole, 0, 30);
+            exchange.getResponseBody().flush();
         });
 
         assertThat(concord("create", "--endpoint", cutting + "," + serving(whole), "--dir", directory.toString()))

@@ -35,16 +35,19 @@ final class SharedResult implements Held {
         return copy.isUnchangedSince(stamp);
     }
 
-    /** With {@code preset=shared}, it spares a put that has come before the commit. */
     @Override
     public CompletionStage<Long> evict(long since) {
-        if (since == ANY_TIME || !slot.cluster().retention().sparesPuts()) {
-            return invalidate(since);
-        }
-        return isUnchangedSince(since)
-                .thenCompose(isUnchanged -> isUnchanged
-                        ? invalidate(since)
-                        : slot.cluster().discard(slot.scope()).thenApply(done -> CHANGED));
+        return slot.cluster().retention().sparesPuts() ? replaceOrDiscard(since) : invalidate(since);
+    }
+
+    /** An invalidation would remove the put of another caller. So the result itself replaces the entry, and nothing is left to store. */
+    private CompletionStage<Long> replaceOrDiscard(long since) {
+        return Stages.of(() -> slot.fillAsChange(result, tags(), since))
+                .handle((isStored, failure) -> failure == null && isStored)
+                .thenCompose(isStored -> isStored
+                        ? Stages.DONE
+                        : slot.cluster().discard(slot.scope()).thenApply(done -> true))
+                .thenApply(done -> CHANGED);
     }
 
     /** Below format level 4, the cluster tells no stamp, so the result is not stored. */

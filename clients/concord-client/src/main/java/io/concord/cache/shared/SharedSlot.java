@@ -156,6 +156,21 @@ public record SharedSlot(
         return fill(value, encoded(value, replacing ? tags : entries().tagsOfLoad(tags), type), stamp, replacing);
     }
 
+    /**
+     * Stores a load if the key has neither an entry nor a change after the stamp. It then writes the load again, because only a replacement
+     * refuses the loads under way, and evicts the local values of other instances. Completes with whether both writes have happened.
+     */
+    CompletionStage<Boolean> fillAsChange(Object value, Set<String> tags, long stamp) {
+        if (stamp <= 0 || !entries().expiry().isFixed()) {
+            return CompletableFuture.completedFuture(false);
+        }
+        var content = encoded(value, entries().tagsOfLoad(tags), Objects.requireNonNullElse(resultType, Object.class));
+        return fill(value, content, stamp, false)
+                .thenCompose(first ->
+                        first.stored() ? fill(value, content, stamp, true) : CompletableFuture.completedFuture(first))
+                .thenApply(FillResult::stored);
+    }
+
     private Content encoded(Object value, Set<String> tags, @Nullable Type type) {
         return entries().encoded(name, cluster.stored(key), value, Tags.of(tags), type);
     }

@@ -31,9 +31,6 @@ record ProviderCaller(ProviderClaims claims, TokenForm.Times times) {
             throw new TokenRefusal("it is not one of Concord's own, and no identity provider is"
                     + " configured (mp.jwt.verify.issuer)");
         }
-        access.rules().options().refusal().ifPresent(why -> {
-            throw new TokenRefusal(why);
-        });
         return new TokenForm(access.rules(), access.providerClockSkew(), now).check(token);
     }
 

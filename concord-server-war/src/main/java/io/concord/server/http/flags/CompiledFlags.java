@@ -19,6 +19,8 @@ public final class CompiledFlags {
     /** For the objects around a result. */
     private static final int RESULT_UNITS = 256;
 
+    private static final long UNITS_MAX = 32_000_000;
+
     private final Budget budget = Budget.ofRequest();
     private final SharedRules noRules = SharedRules.none(budget);
     private final Map<Name, Kept<Text>> texts = new HashMap<>();
@@ -37,6 +39,11 @@ public final class CompiledFlags {
 
     /** @param result throws if the work exceeds the limit for one flag */
     private record Kept<T>(Source source, Supplier<T> result) {}
+
+    /** Returns a cache whose long lists take about an eighth of this heap at most. */
+    static CompiledFlags forHeap(long heapBytes) {
+        return new CompiledFlags(Math.min(UNITS_MAX, heapBytes / 16));
+    }
 
     /** @param unitsMax in the units of {@link Budget}. A unit of a long list takes about two bytes */
     CompiledFlags(long unitsMax) {
@@ -87,7 +94,11 @@ public final class CompiledFlags {
         budget.beginStep();
         try {
             var result = work.get();
-            reserve(name, Math.max(budget.spent(), source.value().size()));
+            reserve(
+                    name,
+                    Math.max(
+                            budget.spent(),
+                            source.shared() == null ? source.value().size() : 0));
             return new Kept<>(source, () -> result);
         } catch (Budget.ExceededException e) {
             if (budget.isReduced()) {

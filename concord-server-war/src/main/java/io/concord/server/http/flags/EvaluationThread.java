@@ -15,11 +15,9 @@ import java.util.function.Supplier;
 public class EvaluationThread extends SerialWork {
 
     private static final int WAITING_MAX = 512;
-    private static final long KEPT_UNITS_MAX = 32_000_000;
 
-    /** Long lists take about 5 % of the heap at most. */
     private final CompiledFlags compiled =
-            new CompiledFlags(Math.min(KEPT_UNITS_MAX, Runtime.getRuntime().maxMemory() / 32));
+            CompiledFlags.forHeap(Runtime.getRuntime().maxMemory());
 
     public EvaluationThread() {
         super("evaluations", WAITING_MAX);

@@ -30,11 +30,9 @@ class JwtOptionsTest {
             mp.jwt.verify.token.age=60 | 'exp':2000 | it must have 'iat'
             mp.jwt.verify.token.age=60 concord.auth.token-age-seconds-max=600 | 'iat':910,'exp':2000 | 60 s ago (mp.jwt
             mp.jwt.verify.token.age=600 concord.auth.token-age-seconds-max=60 | 'iat':910,'exp':2000 | 60 s ago (concord
-            mp.jwt.verify.token.age=5m | 'iat':1000,'exp':2000 | mp.jwt.verify.token.age is not a whole number
             mp.jwt.verify.clock.skew=5 | 'exp':995 | tolerance of 5 s (mp.jwt.verify.clock.skew)
             mp.jwt.verify.clock.skew=0 | 'nbf':1001,'exp':2000 | tolerance of 0 s (mp.jwt.verify.clock.skew)
             mp.jwt.verify.clock.skew=120 | 'exp':970 | tolerance of 30 s (concord.auth.clock-skew-seconds)
-            mp.jwt.decrypt.key.location=key.pem | 'iat':1000,'exp':2000 | mp.jwt.decrypt.key.location is not supported
             """)
     void a_refusal_names_the_setting(String settings, String times, String why) {
         var access = access(settings);

@@ -6,7 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.concord.core.flags.Flag;
 import io.concord.core.model.Value;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** The JSON has single quotes. */
@@ -30,6 +34,25 @@ class CompiledFlagsTest {
         assertThat(variant(get("referring", REFERRING))).isEqualTo("off");
         assertThat(get("plain", PLAIN)).isSameAs(plain);
         assertThat(get("plain", REFERRING)).isNotSameAs(plain);
+    }
+
+    @Test
+    void the_default_heap_keeps_thirty_lists_of_5000_users() {
+        var kept = CompiledFlags.forHeap(240 << 20);
+        var users = IntStream.range(0, 5_000)
+                .mapToObj(user -> "'user-" + user + "@example.com'")
+                .collect(Collectors.joining(","));
+        var list = value(
+                "{'variants': {'on': true}, 'targeting': {'if': [{'in': [{'var': 'mail'}, [" + users + "]]}, 'on']}}");
+        Supplier<List<Flag>> request = () -> {
+            kept.budget().beginRequest();
+            return IntStream.range(0, 30)
+                    .mapToObj(flag -> kept.get(new CompiledFlags.Name("flags/", "list-" + flag), list, Optional::empty))
+                    .toList();
+        };
+
+        assertThat(request.get())
+                .zipSatisfy(request.get(), (first, second) -> assertThat(second).isSameAs(first));
     }
 
     @Test

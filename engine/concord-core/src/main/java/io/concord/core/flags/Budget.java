@@ -82,9 +82,15 @@ public final class Budget {
         return spent;
     }
 
-    /** Pays for a copy of a JSON value. */
+    /** Pays for a copy of a JSON value. A copy that exceeds the limit is not made, so smaller ones can follow. */
     public void spendCopy(Node json) {
-        spend(json.plain(number -> number));
+        long before = spent;
+        try {
+            spend(json.plain(number -> number));
+        } catch (ExceededException e) {
+            spent = before;
+            throw e;
+        }
     }
 
     /** Returns a rule that pays for each of its results. */

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 public final class TokenText {
     /** Two JSON objects in Base64, and the rest. The lengths keep names with a dot from matching. */
     private static final Pattern JWT =
-            Pattern.compile("\\b(?:ey[AJ]|ew[o0])[\\w-]{15,}+\\.(?:ey[AJ]|ew[o0])[\\w-]{15,}+[\\w.-]*+");
+            Pattern.compile("(?<![\\w-])(?:ey[AJ]|ew[o0])[\\w-]{15,}+\\.(?:ey[AJ]|ew[o0])[\\w-]{15,}+[\\w.-]*+");
 
     public static final String HIDDEN = "(hidden)";
 

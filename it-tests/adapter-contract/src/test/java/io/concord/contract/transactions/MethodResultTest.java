@@ -57,12 +57,12 @@ class MethodResultTest {
     void open() {
         var registry = jta.registry();
         jta.afterBegin = () -> JtaTransactions.noteStart(registry);
-        cache = open(provider, new JtaTransactions(() -> registry));
-        other = open(otherProvider, new JtaTransactions(() -> null));
+        cache = open(provider, new JtaTransactions(() -> registry), preset);
+        other = open(otherProvider, new JtaTransactions(() -> null), preset);
         assertThat(read(cache)).isEqualTo(LOADED);
     }
 
-    private PlainDirectCache open(ConcordCachingProvider from, JtaTransactions transactions) {
+    private PlainDirectCache open(ConcordCachingProvider from, JtaTransactions transactions, String preset) {
         var settings = new Properties();
         settings.putAll(Map.of("concord.client.endpoints", store.address(), "concord.client.preset", preset));
         var manager = from.getCacheManager(null, null, settings).unwrap(ConcordCaches.class);
@@ -168,6 +168,24 @@ class MethodResultTest {
 
             assertThat(read(cache)).isEqualTo(LOADED);
         });
+    }
+
+    @Test
+    void the_commit_evicts_a_local_value_that_another_instance_has_loaded_meanwhile() {
+        try (var third = new ConcordCachingProvider()) {
+            var local = open(third, new JtaTransactions(() -> null), "local");
+
+            jta.within(() -> {
+                callMethod(List.of("result"));
+                CompletableFuture.runAsync(() -> {
+                            local.get("tea", () -> List.of("old row"));
+                            assertThat(read(local)).isEqualTo(List.of("old row"));
+                        })
+                        .join();
+            });
+
+            assertThat(read(local)).isEqualTo(LOADED);
+        }
     }
 
     @Test

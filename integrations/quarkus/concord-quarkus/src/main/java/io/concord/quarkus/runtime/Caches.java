@@ -99,11 +99,8 @@ public final class Caches implements AutoCloseable {
         if (settings.remove("max-entries", "0")) {
             settings.put("time-to-live", text(Duration.ZERO));
         }
-        var cache = new QuarkusCache(
-                manager,
-                info,
-                settings,
-                Arc.container().instance(CallContexts.class).get());
+        var thread = Arc.container().instance(CallContexts.class).get();
+        var cache = new QuarkusCache(manager, info, settings, thread);
         open.add(cache);
         return cache;
     }
