@@ -38,7 +38,7 @@ public final class EvictingCall {
         return OF_THREAD.get();
     }
 
-    /** @param key null for all keys */
+    /** Evicts the key, or all keys if it is null. */
     public CompletionStage<?> evict(PlainDirectCache cache, @Nullable Object key) {
         return Stages.all(
                 transactions,

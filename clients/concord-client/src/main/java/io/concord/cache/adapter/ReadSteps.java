@@ -17,6 +17,8 @@ public final class ReadSteps {
     }
 
     /**
+     * Runs a read.
+     *
      * @param read starts the read with an executor for its steps
      * @param later gets the steps that the calling thread does not wait for
      */

@@ -1,6 +1,7 @@
 package io.concord.jcache.codec;
 
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -24,6 +25,11 @@ public final class RefusedClassesException extends CacheException {
     RefusedClassesException(Set<Class<?>> classes, String ownFilter, boolean lacksPreset) {
         super(message(classes, ownFilter, lacksPreset));
         this.classes = Set.copyOf(classes);
+    }
+
+    @Override
+    public String getMessage() {
+        return Objects.requireNonNull(super.getMessage());
     }
 
     /** Returns whether this exception is a cause of the failure. */

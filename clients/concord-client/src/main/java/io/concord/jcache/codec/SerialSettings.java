@@ -58,7 +58,7 @@ public record SerialSettings(
         return new SerialSettings(filter, depthMax, referencesMax, arrayLengthMax, bytesMax, className, ownFilter);
     }
 
-    /** @param added the end of the filter, with its leading semicolon */
+    /** Notes that a framework has added the end of the filter, which is given with its leading semicolon. */
     public SerialSettings withPatternsOfFramework(String added) {
         var whole = ";" + filter;
         var own = whole.endsWith(added)

@@ -6,7 +6,7 @@ import java.util.Arrays;
 public final class QuarkusVersion {
     private QuarkusVersion() {}
 
-    /** @param range such as {@code [3.33,3.38)} */
+    /** Returns whether the version is in a range such as {@code [3.33,3.38)}. */
     public static boolean isWithin(String version, String range) {
         var limits = range.substring(1, range.length() - 1).split(",", -1);
         return Arrays.compare(minor(version), minor(limits[0])) >= 0
