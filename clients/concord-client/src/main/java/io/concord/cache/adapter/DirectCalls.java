@@ -12,8 +12,19 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The reads and puts that an application makes on one cache without a loader. A put after a miss of the same thread may be a slow load, so
- * it must not undo a change. It may also be a change, so it leaves no different value. {@code docs/caches/direct-puts.md} has the rules.
+ * The reads and puts that an application makes on one cache without a loader. A put after a miss of the same thread may
+ * be a slow load, so it must not undo a change. It may also be a change, so it leaves no different value.
+ * {@code docs/caches/direct-puts.md} says which puts count as loads.
+ *
+ * <p>A pooled thread may have missed a local key in an earlier request. If it reads the key again, its put overwrites
+ * the puts of its own instance, as in Ehcache. JCache's {@code getAndPut} and {@code putIfAbsent} count as such a read.
+ * In these cases the put can still be a slow load, so it evicts the key instead of storing a different value:
+ *
+ * <ul>
+ *   <li>Since the miss, the key was removed, or another instance has put it.
+ *   <li>Another thread has put the key since the miss, and this thread has not read it again.
+ *   <li>The key has changed since the miss, and the cache's evictions are written to the Raft log.
+ * </ul>
  *
  * <p>Call each method on the application's thread. Thread-safe.
  */

@@ -18,6 +18,10 @@ import org.jspecify.annotations.Nullable;
  * report a change that the running loads have not seen. So a value can only stay if no other put has come during its load, and under steady
  * traffic that needs callers that wait.
  *
+ * <p>The turns begin after four overlapping puts of a key, and a thread waits for at most about eight usual loads. No
+ * thread waits for loads of more than five seconds. JCache's calls see no transaction, and no cache sees a connection
+ * that a thread holds without one.
+ *
  * <p>An event loop never waits. A thread in a transaction holds a connection, so it waits only for threads that have one, too. This class
  * only delays callers, so it cannot cause a stale value. All times are those of {@link System#nanoTime}. Thread-safe.
  */

@@ -16,6 +16,9 @@ import java.util.stream.Stream;
  * Warns if several instances of the application keep evicting each other's value by calling {@code put} for the same key. Each such put sends
  * a hash of its value, the <i>digest</i>, so that the other instances keep an equal value. So the cause is that the values differ, or cannot
  * be compared. Thread-safe.
+ *
+ * <p>A value cannot be compared if it contains a lambda, a lock or an unloaded lazy association, or has more than
+ * 200,000 parts. An ambiguous key has the same effect, and so has a cache whose evictions are written to the Raft log.
  */
 final class MutualEvictions {
     private static final int KEYS_MAX = 256;

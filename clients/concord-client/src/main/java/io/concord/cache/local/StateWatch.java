@@ -30,6 +30,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * Warns if the application uses a local cache for shared state, such as counters or locks. It shows the cache's misses, loads and puts
  * to its {@link StateSigns}, which detect that use. A hit never comes here.
+ *
+ * <p>It warns at once of a value that is an {@code AtomicInteger}, an {@code AtomicLong} or a {@code LongAdder}. The
+ * other signs must occur three times. The warning is a guess, which can overlook state in these cases:
+ *
+ * <ul>
+ *   <li>The cache also has values that are loaded from a database.
+ *   <li>The values cannot be compared, so each put looks like an eviction.
+ *   <li>The application reads only with JCache's {@code containsKey} or {@code getAndRemove}, or with an asynchronous
+ *       method whose {@code unless} rejects the result.
+ * </ul>
  */
 public record StateWatch(LocalBackend entries) {
     static final String FACT = "has local values, but is used as shared state";
