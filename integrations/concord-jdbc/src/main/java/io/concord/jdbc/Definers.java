@@ -14,6 +14,10 @@ import java.util.stream.Collectors;
 /**
  * Checks at the start that Concord's triggers on MariaDB can run. A trigger runs as its definer, and fails each write once that user is
  * dropped. An ordinary user cannot list the users, so this class fires one trigger of each other definer, and rolls back. For one thread.
+ *
+ * <p>The test sets a column of one row to its own value. It needs a table of InnoDB that has a row and no update
+ * trigger besides Concord's, and that the application's user may update. If the row is locked, the test is repeated
+ * later. A repair includes the triggers of tables that are no longer listed.
  */
 final class Definers {
     private static final System.Logger LOG = System.getLogger(Definers.class.getName());

@@ -8,7 +8,12 @@ import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Matches the {@linkplain ValueShape#layout layout} of another release with the fields of a class, by name. */
+/**
+ * Matches the {@linkplain ValueShape#layout layout} of another release with the fields of a class, by name.
+ *
+ * <p>In a class without a {@code serialVersionUID}, a field that starts or stops hiding an inherited field makes the
+ * value undecodable.
+ */
 final class ChangedFields {
     private ChangedFields() {}
 

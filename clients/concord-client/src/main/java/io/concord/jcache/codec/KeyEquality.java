@@ -18,6 +18,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * Searches for a key that equals a given one and has another text. An eviction with it would miss the entry. The search changes
  * one part of a copy after the other, and asks the application's {@code equals}. Safe for use by several threads.
+ *
+ * <p>It finds these keys:
+ *
+ * <ul>
+ *   <li>{@code equals} ignores a written field, case, trailing spaces, a scale, a time zone, or the order of a list.
+ *   <li>The comparator of a sorted set or map ignores such a difference.
+ *   <li>The key equals an object of its superclass, or of another subclass.
+ * </ul>
  */
 final class KeyEquality {
     private static final int DEPTH_MAX = 64;

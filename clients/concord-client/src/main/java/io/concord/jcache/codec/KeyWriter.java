@@ -25,6 +25,31 @@ import org.jspecify.annotations.Nullable;
  * Writes keys as text: the tag of the type, a colon, and the text of a simple value. Records, lists, sets and maps list their
  * parts; the elements of sets and maps are ordered by their text. docs/reference/client-formats.md describes the format.
  *
+ * <p>These forms are part of the stored format:
+ *
+ * <ul>
+ *   <li>A record, or a data class of Kotlin that is not serializable, has its components. If it declares its own
+ *       {@code equals}, that must compare all components.
+ *   <li>A list, set, map or {@code Optional} of any class has its elements, without a comparator. A collection is read
+ *       back as an {@code ArrayList}, {@code LinkedHashSet} or {@code LinkedHashMap}.
+ *   <li>Another serializable class has its Java serialization, independent of whether objects are shared. Collections
+ *       in it are written by their elements.
+ *   <li>A class with {@code equals} that Java serialization cannot write has its fields, from the superclass down and
+ *       by name: {@code v:com.acme.Query(i:20,s:tea)}. A field that {@code equals} ignores is written as null or zero.
+ *   <li>A constant of a class without {@code equals}, such as Kotlin's {@code object}, has the name of its field:
+ *       {@code v:com.acme.All(s:INSTANCE)}.
+ *   <li>A proxy of Hibernate is written as its entity. An unloaded proxy counts as an entity that has only its id, if
+ *       that entity is equal.
+ *   <li>Spring's {@code SimpleKey} has its Java serialization. If that has no unique form, the key has its arguments:
+ *       {@code q:(a:(l:1,l:2),s:de)}.
+ *   <li>A {@code DefaultGeneratedCacheKey} is written like a {@code SimpleKey}, with the tag {@code g}. With an enum
+ *       constant it always has its arguments, because its serialized hash code differs between JVMs.
+ * </ul>
+ *
+ * <p>An unloaded lazy collection is refused, unless the key's own {@code hashCode} loads it. The same holds for a
+ * serializable entity with an unloaded part. Only the calls of {@code javax.cache.Cache} on shared entries load a lazy
+ * collection, because its elements are a part of the name.
+ *
  * @param guarded is told the classes that are read only if the application uses them, see {@link Shapes#use}
  * @param isRegular whether it gets only keys in which {@link KeyClasses} finds no ambiguity
  */

@@ -26,7 +26,14 @@ import org.hibernate.mapping.Value;
 import org.hibernate.type.BasicType;
 import org.jspecify.annotations.Nullable;
 
-/** Digests of everything in a mapping that gives a cached value its meaning. Equal mappings have equal digests in every JVM. */
+/**
+ * Digests of everything in a mapping that gives a cached value its meaning. Equal mappings have equal digests in every
+ * JVM.
+ *
+ * <p>Hibernate stores the fields of an entry by position, and shared entries outlive the application. So the digest
+ * covers fields, columns, types, converters, enum constants, restrictions, order, strategy and Hibernate's minor
+ * version. An entry with another digest is a miss.
+ */
 final class Fingerprints {
     private static final String HIBERNATE = Version.getVersionString().replaceFirst("(\\d+\\.\\d+).*", "$1");
 

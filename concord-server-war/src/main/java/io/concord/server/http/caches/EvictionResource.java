@@ -44,7 +44,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 
-/** Evicts cached values for an operator, from the cluster and from all instances. Plain entries stay. */
+/**
+ * Evicts cached values for an operator, from the cluster and from all instances. Plain entries stay.
+ *
+ * <p>A typed key needs no search if all keys of the local cache are of the types {@code Long},
+ * {@code Integer}, {@code UUID} or {@code String} (up to 250 characters). A key prefix, or a text with a comma,
+ * {@code #}, brackets or quotes, always needs a search.
+ *
+ * <p>The instances drop all local values of the cache if the search is incomplete, or if an instance has values in two
+ * caches of this name. They also drop them if no instance has the key and the member cannot rely on that result, as
+ * with shared values or for 35 seconds after its restart.
+ */
 @Path(EvictionResource.ROUTE)
 @Dependent
 public class EvictionResource extends StoreResource {
