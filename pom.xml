@@ -1049,7 +1049,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- Open Liberty, Spring Boot 3, the browser, outside projects, Error Prone, NullAway, formatting, Javadoc and the archive. -->
+    <!-- Open Liberty, Spring Boot 3, the browser, outside projects, Error Prone, NullAway, formatting, Javadoc, the site and the archive. -->
     <profile>
       <id>wide</id>
       <properties>
@@ -1087,6 +1087,23 @@
                       </includes>
                     </fileset>
                   </filesets>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <!-- Records the class path of each module for the Javadoc of the site, as bin/build-manual does. -->
+          <plugin>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>javadoc-classpath</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>build-classpath</goal>
+                </goals>
+                <configuration>
+                  <includeScope>compile</includeScope>
+                  <outputFile>${project.build.directory}/javadoc-classpath.txt</outputFile>
                 </configuration>
               </execution>
             </executions>

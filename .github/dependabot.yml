@@ -15,6 +15,13 @@ updates:
     groups:
       console:
         update-types: [minor, patch]
+  - package-ecosystem: pip
+    directory: /site
+    schedule:
+      interval: weekly
+    groups:
+      site:
+        patterns: ['*']
   - package-ecosystem: github-actions
     directories: [/, /.github/actions/setup]
     schedule:
