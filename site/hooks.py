@@ -13,7 +13,7 @@ PAGE_LINK = re.compile(r"]\(([^)#:]+\.md)\)")
 SOURCE_LINK = re.compile(r"(?<=]\()([^)#:\s]+?)(?<!\.md)(?<!\.png)(?<!\.svg)/?(?=\))")
 CODE = r"^```(?s:.*?)^```"
 ITEM = r"^(?P<marker>- |\d+\. )(?P<first>.*\n)(?P<further>(?:(?:  .*)?\n)*)"
-LINE_BEFORE_LIST = r"^(?P<before>.*:\n)(?=- )"
+LINE_BEFORE_LIST = r"^(?P<before>.+\n)(?=- )"
 LIST_PART = re.compile(f"{CODE}|{ITEM}|{LINE_BEFORE_LIST}", re.MULTILINE)
 
 # The pages of the index, each with its texts in the column "I want to".
