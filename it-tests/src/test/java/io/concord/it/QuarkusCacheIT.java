@@ -5,11 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The local preset, on the oldest supported version of Quarkus. */
-@Tag("wide")
 @BesideSharedCluster
 class QuarkusCacheIT extends QuarkusContract {
     QuarkusCacheIT() {

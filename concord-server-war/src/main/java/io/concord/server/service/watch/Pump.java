@@ -57,9 +57,8 @@ final class Pump {
             taken = watcher.backlog().take();
             sentCount = 0;
         }
-        // After the backlog was taken, because the view must contain everything that was dispatched. Its own rules
-        // decide whether the
-        // watcher may read it.
+        // The view is read after the backlog was taken, because it must contain everything that was dispatched.
+        // Its own rules decide whether the watcher may read it.
         var step = begin(newest.get());
         var ended = watcher.ended();
         if (ended.isPresent()) {
