@@ -84,6 +84,11 @@ class ManualSiteIT {
                 .doesNotContain(".internal", "io.concord.core", "io.concord.cache", "StoresOfThisJvm");
     }
 
+    @Test
+    void the_pictures_match_their_script_and_the_published_figures() throws IOException {
+        assertThat(run("python3 ../docs/pictures/draw.py --check")).isEmpty();
+    }
+
     private static String run(String line) throws IOException {
         var ended = new Shell(Map.of()).start(line).await(Duration.ofMinutes(10));
         assertThat(ended.exitCode())
