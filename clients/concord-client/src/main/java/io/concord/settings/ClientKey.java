@@ -118,7 +118,7 @@ public final class ClientKey {
             0,
             0,
             67_108_864,
-            "size from which the values of caches are compressed; 0 for never. Older clients cannot read compressed values");
+            "size from which the values of caches are compressed; 0 for never");
     public static final ClientKey EXACT_KEYS = declare(
             "concord.client.exact-keys",
             "classes or packages of local keys whose `equals` compares the class and all fields exactly, for example "
