@@ -202,6 +202,7 @@ public class Api {
                                 .iterator());
             case "drop-on-worker" -> prices.dropOnWorker(id).replaceWith("done");
             case "put-on-worker" -> prices.putOnWorker(id);
+            case "put-into-caffeine-on-worker" -> prices.putIntoCaffeineOnWorker(id);
             case "drop" -> prices.dropAsync(id).replaceWith("done");
             default -> throw new NotFoundException(step);
         };

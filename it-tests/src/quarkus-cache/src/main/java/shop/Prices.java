@@ -133,6 +133,12 @@ public class Prices {
         return Uni.createFrom().item("done").runSubscriptionOn(Infrastructure.getDefaultWorkerPool());
     }
 
+    @CacheInvalidate(cacheName = "own")
+    @CacheResult(cacheName = "own")
+    public Uni<String> putIntoCaffeineOnWorker(String id) {
+        return Uni.createFrom().item("done").runSubscriptionOn(Infrastructure.getDefaultWorkerPool());
+    }
+
     /** The build warns of this method. */
     @CacheInvalidate(cacheName = "async")
     public Future<?> dropUnseen(String id) {

@@ -234,10 +234,16 @@ abstract class QuarkusContract {
         assertThat(call(reader, "uni/get?v=carol")).endsWith("/carol/loop carol/loop");
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"drop", "put"})
-    void the_caller_of_an_evicting_uni_continues_on_the_worker_that_has_ended_it(String change) {
-        assertThat(call(writer, "uni/" + change + "-on-worker?v=bob")).isEqualTo("done bob/worker");
+    @Test
+    void the_caller_of_an_evicting_uni_continues_on_the_worker_that_has_ended_it() {
+        assertThat(call(writer, "uni/drop-on-worker?v=bob")).isEqualTo("done bob/worker");
+    }
+
+    @Test
+    void the_caller_of_a_uni_that_evicts_and_caches_continues_where_it_would_with_caffeine() {
+        assertThat(call(writer, "uni/put-on-worker?v=bob"))
+                .startsWith("done bob/")
+                .isEqualTo(call(writer, "uni/put-into-caffeine-on-worker?v=bob"));
     }
 
     @Test
