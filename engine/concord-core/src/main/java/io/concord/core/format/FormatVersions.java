@@ -1,5 +1,6 @@
 package io.concord.core.format;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
@@ -12,8 +13,8 @@ import java.util.stream.Collectors;
  */
 public final class FormatVersions {
     /**
-     * The table of this release. A released level never changes. To add a new version of a format, add a level: copy the last one
-     * below it and change that version. The codec of the format then asks for the version to write, or gets the one it has read.
+     * The table of this release. A released level never changes. To add a new version of a format, add a level that names it.
+     * The codec of the format then asks for the version to write, or gets the one it has read.
      */
     public static final FormatVersions CURRENT = new FormatVersions(List.of(
             // Level 1
@@ -26,81 +27,35 @@ public final class FormatVersions {
                     Format.RAFT_MESSAGE, 2,
                     Format.PEER_MESSAGE, 1),
             // Level 2
-            Map.of(
-                    Format.COMMAND, 5,
-                    Format.REPLY, 2,
-                    Format.SNAPSHOT, 5,
-                    Format.SNAPSHOT_FILE, 2,
-                    Format.LOG_SEGMENT, 2,
-                    Format.RAFT_MESSAGE, 2,
-                    Format.PEER_MESSAGE, 1),
+            Map.of(Format.COMMAND, 5, Format.SNAPSHOT, 5),
             // Level 3
-            Map.of(
-                    Format.COMMAND, 6,
-                    Format.REPLY, 2,
-                    Format.SNAPSHOT, 6,
-                    Format.SNAPSHOT_FILE, 2,
-                    Format.LOG_SEGMENT, 2,
-                    Format.RAFT_MESSAGE, 2,
-                    Format.PEER_MESSAGE, 1),
+            Map.of(Format.COMMAND, 6, Format.SNAPSHOT, 6),
             // Level 4
-            Map.of(
-                    Format.COMMAND, 6,
-                    Format.REPLY, 2,
-                    Format.SNAPSHOT, 7,
-                    Format.SNAPSHOT_FILE, 2,
-                    Format.LOG_SEGMENT, 2,
-                    Format.RAFT_MESSAGE, 2,
-                    Format.PEER_MESSAGE, 1),
+            Map.of(Format.SNAPSHOT, 7),
             // Level 5
-            Map.of(
-                    Format.COMMAND, 6,
-                    Format.REPLY, 2,
-                    Format.SNAPSHOT, 8,
-                    Format.SNAPSHOT_FILE, 2,
-                    Format.LOG_SEGMENT, 2,
-                    Format.RAFT_MESSAGE, 2,
-                    Format.PEER_MESSAGE, 1),
+            Map.of(Format.SNAPSHOT, 8),
             // Level 6
-            Map.of(
-                    Format.COMMAND, 6,
-                    Format.REPLY, 2,
-                    Format.SNAPSHOT, 8,
-                    Format.SNAPSHOT_FILE, 2,
-                    Format.LOG_SEGMENT, 2,
-                    Format.RAFT_MESSAGE, 2,
-                    Format.PEER_MESSAGE, 1),
+            Map.of(),
             // Level 7
-            Map.of(
-                    Format.COMMAND, 6,
-                    Format.REPLY, 2,
-                    Format.SNAPSHOT, 8,
-                    Format.SNAPSHOT_FILE, 2,
-                    Format.LOG_SEGMENT, 2,
-                    Format.RAFT_MESSAGE, 2,
-                    Format.PEER_MESSAGE, 1),
+            Map.of(),
             // Level 8
-            Map.of(
-                    Format.COMMAND, 6,
-                    Format.REPLY, 2,
-                    Format.SNAPSHOT, 8,
-                    Format.SNAPSHOT_FILE, 2,
-                    Format.LOG_SEGMENT, 2,
-                    Format.RAFT_MESSAGE, 2,
-                    Format.PEER_MESSAGE, 1)));
+            Map.of()));
 
-    private final List<Map<Format, Integer>> levels;
+    private final List<Map<Format, Integer>> levels = new ArrayList<>();
 
     /**
      * Creates a table.
      *
-     * @param levels the versions of all formats, one map for each level from {@link FormatLevel#FIRST} on
+     * @param changes one map for each level from {@link FormatLevel#FIRST} on. The first has the versions of all formats, and
+     *     each later one those that differ from the level before
      */
-    public FormatVersions(List<Map<Format, Integer>> levels) {
-        this.levels = levels.stream()
-                .<Map<Format, Integer>>map(EnumMap::new)
-                .peek(FormatVersions::requireEveryFormat)
-                .toList();
+    public FormatVersions(List<Map<Format, Integer>> changes) {
+        var versions = new EnumMap<Format, Integer>(Format.class);
+        for (var change : changes) {
+            versions.putAll(change);
+            requireEveryFormat(versions);
+            levels.add(versions.clone());
+        }
         if (levels.isEmpty()) {
             throw new IllegalArgumentException("a table of formats must have at least the level " + FormatLevel.FIRST);
         }
