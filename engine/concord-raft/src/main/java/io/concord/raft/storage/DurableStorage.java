@@ -52,7 +52,7 @@ public final class DurableStorage implements RaftStorage, AutoCloseable {
     private final SnapshotFiles snapshots;
     private final SegmentedLog log;
     private final CommitMark committed;
-    private final RecoveryReport recovery;
+    private final List<String> reports;
     private final Disk disk;
     private final DiskOperations operations = new DiskOperations();
     private final FormatVersions versions;
@@ -78,7 +78,7 @@ public final class DurableStorage implements RaftStorage, AutoCloseable {
                 logRecovery,
                 mark,
                 snapshots.newest());
-        this.recovery = logRecovery.report();
+        this.reports = logRecovery.notes();
     }
 
     /**
@@ -102,14 +102,9 @@ public final class DurableStorage implements RaftStorage, AutoCloseable {
         return files.wereMade();
     }
 
-    /** Returns what was cut off the log at start because it had never been synced. The caller logs it. */
-    public RecoveryReport recovery() {
-        return recovery;
-    }
-
-    /** Returns the notes of {@link #recovery}, which are sentences for the operator. */
+    /** Returns sentences for the operator on what was cut off the log at start. It had never been synced, or acknowledged. */
     public List<String> reports() {
-        return recovery.notes();
+        return reports;
     }
 
     public Identity identity() {
@@ -311,7 +306,7 @@ public final class DurableStorage implements RaftStorage, AutoCloseable {
         snapshots.requireNotOlder(mark);
         operations.run(() -> {
             var continuesLog = log.termAt(mark.index()) == mark.term();
-            snapshots.put(SnapshotReceiver.TEMPORARY_NAME, mark);
+            snapshots.put(complete.temporaryName(), mark);
             if (continuesLog) {
                 log.snapshotAt(mark);
             } else {

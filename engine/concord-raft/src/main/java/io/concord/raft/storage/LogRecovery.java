@@ -24,8 +24,6 @@ final class LogRecovery {
     private final NavigableMap<Long, Segment> segments = new TreeMap<>();
     private final List<String> notes = new ArrayList<>();
     private long acknowledged;
-    private long cutIndex;
-    private long cutBytes;
 
     LogRecovery(Disk disk, FormatVersions known, @Nullable SnapshotMark snapshot, SyncMark mark) {
         this.disk = disk;
@@ -35,8 +33,9 @@ final class LogRecovery {
         this.acknowledged = mark.index();
     }
 
-    RecoveryReport report() {
-        return new RecoveryReport(notes, cutIndex, cutBytes);
+    /** Returns a sentence for each part of the log that was cut off. */
+    List<String> notes() {
+        return List.copyOf(notes);
     }
 
     /** Returns the segments to use, by their first index. */
@@ -105,7 +104,7 @@ final class LogRecovery {
             throw damaged(segment.name(), problem + (last ? "; entries up to " + acknowledged + " were synced" : ""));
         }
         if (!scan.endsWithPadding()) {
-            cut(index, scan.bytesBehind());
+
             notes.add(disk.name() + "/" + segment.name() + ": cut " + scan.bytesBehind()
                     + " bytes that were never synced, from entry " + index + " on, at byte " + segment.end());
         }
@@ -124,16 +123,11 @@ final class LogRecovery {
                     name,
                     "its head (the first " + SegmentHead.BYTES + " bytes, before entry " + index + ") is damaged");
         }
-        cut(index, file.size());
+
         notes.add(disk.name() + "/" + name + ": removed, nothing in it was ever synced");
         file.close();
         disk.delete(name);
         disk.sync();
-    }
-
-    private void cut(long index, long bytes) {
-        cutIndex = index;
-        cutBytes += bytes;
     }
 
     /**

@@ -8,25 +8,18 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /** Receives a peer's snapshot file in pieces, under a temporary name. */
-public final class SnapshotReceiver implements AutoCloseable {
-    static final String TEMPORARY_NAME = "received.snap" + SnapshotFormat.TEMPORARY_SUFFIX;
+public final class SnapshotReceiver extends TemporarySnapshot {
 
-    private final Disk disk;
     private final FormatVersions known;
-    private final DiskFile file;
     private final long totalBytes;
-    private final Reserve reserve;
     private long received;
     private @Nullable SnapshotMark mark;
 
     /** @param totalBytes size of the complete file */
     SnapshotReceiver(Disk disk, FormatVersions known, long totalBytes) throws IOException {
-        this.disk = disk;
+        super(disk, "received.snap");
         this.known = known;
         this.totalBytes = totalBytes;
-        this.file = disk.open(TEMPORARY_NAME);
-        file.truncate(0);
-        this.reserve = new Reserve(disk);
     }
 
     /** Returns the number of bytes received, which is the position of the next piece. */
@@ -43,7 +36,7 @@ public final class SnapshotReceiver implements AutoCloseable {
         if (offset != received) {
             throw new IllegalArgumentException("piece at byte " + offset + " does not follow byte " + received);
         }
-        reserve.requireBeside(totalBytes - received);
+        requireSpace(totalBytes - received);
         file.writeSyncing(ByteBuffer.wrap(bytes), offset);
         received += bytes.length;
     }
@@ -56,11 +49,11 @@ public final class SnapshotReceiver implements AutoCloseable {
     public void complete() throws IOException {
         file.sync();
         file.close();
-        try (var source = SnapshotSource.open(disk, TEMPORARY_NAME, known)) {
+        try (var source = SnapshotSource.open(disk, temporaryName(), known)) {
             source.verify();
             mark = source.mark();
         } catch (FormatException e) {
-            disk.delete(TEMPORARY_NAME);
+            disk.delete(temporaryName());
             throw e;
         }
     }
@@ -71,24 +64,5 @@ public final class SnapshotReceiver implements AutoCloseable {
             throw new IllegalStateException("the snapshot has not been received completely");
         }
         return mark;
-    }
-
-    @Override
-    public void close() {
-        try {
-            file.close();
-        } catch (IOException e) {
-            // Ignored: nothing depends on this temporary file.
-        }
-    }
-
-    /** Cancels the transfer and deletes the file. */
-    public void discard() {
-        close();
-        try {
-            disk.delete(TEMPORARY_NAME);
-        } catch (IOException e) {
-            // The next start deletes it.
-        }
     }
 }

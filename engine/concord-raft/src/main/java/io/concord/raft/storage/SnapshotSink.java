@@ -7,28 +7,20 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /** Writes a snapshot of this member's state under a temporary name. Used by one thread, which need not be the storage's. */
-public final class SnapshotSink implements AutoCloseable {
+public final class SnapshotSink extends TemporarySnapshot {
     private static final int BUFFER_BYTES = 64 << 10;
 
-    private final Disk disk;
     private final SnapshotMark mark;
-    private final String temporaryName;
-    private final DiskFile file;
     private final CRC32C crc = new CRC32C();
     private final ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES);
-    private final Reserve reserve;
     private long position;
     private long contentBytes;
     private volatile boolean finished;
 
     /** @param version format version of the file */
     SnapshotSink(Disk disk, int version, SnapshotMark mark) throws IOException {
-        this.disk = disk;
+        super(disk, SnapshotFormat.name(mark.index()));
         this.mark = mark;
-        this.temporaryName = SnapshotFormat.name(mark.index()) + SnapshotFormat.TEMPORARY_SUFFIX;
-        this.file = disk.open(temporaryName);
-        file.truncate(0);
-        this.reserve = new Reserve(disk);
         write(SnapshotFormat.head(version, mark));
     }
 
@@ -60,26 +52,6 @@ public final class SnapshotSink implements AutoCloseable {
         finished = true;
     }
 
-    /** Gives up. The next start deletes the temporary file. */
-    @Override
-    public void close() {
-        try {
-            file.close();
-        } catch (IOException e) {
-            // Ignored: nothing depends on this temporary file.
-        }
-    }
-
-    /** Gives up and deletes the temporary file at once. */
-    public void discard() {
-        close();
-        try {
-            disk.delete(temporaryName);
-        } catch (IOException e) {
-            // The next start deletes it.
-        }
-    }
-
     /** Returns the size of the finished file. */
     public long bytes() {
         return position + SnapshotFormat.TAIL_BYTES;
@@ -91,10 +63,6 @@ public final class SnapshotSink implements AutoCloseable {
             throw new IllegalStateException("the snapshot at " + mark.index() + " is not finished");
         }
         return mark;
-    }
-
-    String temporaryName() {
-        return temporaryName;
     }
 
     private void write(ByteBuffer from) throws IOException {
@@ -110,7 +78,7 @@ public final class SnapshotSink implements AutoCloseable {
     }
 
     private void flush() throws IOException {
-        reserve.requireBeside(buffer.position());
+        requireSpace(buffer.position());
         var length = buffer.flip().remaining();
         file.writeSyncing(buffer, position);
         position += length;

@@ -9,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +22,7 @@ public final class UntouchedDisk implements Disk {
     private final Path directory;
 
     /** Changes to the directory: the contents of new and changed files, and empty for deleted ones. */
-    private final Map<String, Optional<Contents>> changed = new HashMap<>();
+    private final Map<String, Optional<MemoryFile>> changed = new HashMap<>();
 
     private UntouchedDisk(Path directory) {
         this.directory = directory;
@@ -63,12 +62,12 @@ public final class UntouchedDisk implements Disk {
     public DiskFile open(String name) throws IOException {
         var known = changed.get(name);
         if (known != null && known.isPresent()) {
-            return new OpenFile(name, null, known.get());
+            return known.get();
         }
         if (known == null && Files.exists(directory.resolve(name))) {
-            return new OpenFile(name, FileChannel.open(directory.resolve(name), StandardOpenOption.READ), null);
+            return new OpenFile(name);
         }
-        return new OpenFile(name, null, changed(name, new byte[0]));
+        return created(name);
     }
 
     @Override
@@ -101,69 +100,43 @@ public final class UntouchedDisk implements Disk {
         return directory.toString();
     }
 
-    private Contents changed(String name, byte[] bytes) {
-        var contents = new Contents(bytes);
-        changed.put(name, Optional.of(contents));
-        return contents;
-    }
-
-    /** The bytes of a changed file. */
-    private static final class Contents {
-        private byte[] bytes;
-
-        Contents(byte[] bytes) {
-            this.bytes = bytes;
-        }
+    private MemoryFile created(String name) {
+        var file = new MemoryFile(name + " cannot be changed in memory, because it has more than 1 GiB");
+        changed.put(name, Optional.of(file));
+        return file;
     }
 
     /** Reads the file in the directory until the first change, which copies it into memory. */
     private final class OpenFile implements DiskFile {
         private final String name;
-        private final @Nullable FileChannel original;
-        private @Nullable Contents copy;
+        private final FileChannel original;
+        private @Nullable MemoryFile copy;
 
-        OpenFile(String name, @Nullable FileChannel original, @Nullable Contents copy) {
+        OpenFile(String name) throws IOException {
             this.name = name;
-            this.original = original;
-            this.copy = copy;
+            this.original = FileChannel.open(directory.resolve(name), StandardOpenOption.READ);
         }
 
         @Override
         public int read(ByteBuffer into, long position) throws IOException {
-            if (copy != null) {
-                var length = (int) Math.max(0, Math.min(into.remaining(), copy.bytes.length - position));
-                if (length > 0) {
-                    into.put(copy.bytes, (int) position, length);
-                }
-                return length;
-            }
-            return original == null ? 0 : FileDisk.read(original, into, position);
+            return copy == null ? FileDisk.read(original, into, position) : copy.read(into, position);
         }
 
         @Override
         public void write(ByteBuffer from, long position) throws IOException {
-            var contents = copied();
-            var end = Math.toIntExact(position + from.remaining());
-            if (end > contents.bytes.length) {
-                contents.bytes = Arrays.copyOf(contents.bytes, end);
-            }
-            from.get(contents.bytes, (int) position, from.remaining());
+            copied().write(from, position);
         }
 
         @Override
         public void truncate(long size) throws IOException {
             if (size < size()) {
-                var contents = copied();
-                contents.bytes = Arrays.copyOf(contents.bytes, Math.toIntExact(size));
+                copied().truncate(size);
             }
         }
 
         @Override
         public long size() throws IOException {
-            if (copy != null) {
-                return copy.bytes.length;
-            }
-            return original == null ? 0 : original.size();
+            return copy == null ? original.size() : copy.size();
         }
 
         @Override
@@ -173,20 +146,16 @@ public final class UntouchedDisk implements Disk {
 
         @Override
         public void close() throws IOException {
-            if (original != null) {
-                original.close();
-            }
+            original.close();
         }
 
-        private Contents copied() throws IOException {
+        private MemoryFile copied() throws IOException {
             if (copy == null) {
-                copy = changed(name, original == null ? new byte[0] : bytesOf(original));
+                var bytes = Channels.newInputStream(original.position(0)).readAllBytes();
+                copy = created(name);
+                copy.write(ByteBuffer.wrap(bytes), 0);
             }
             return copy;
-        }
-
-        private byte[] bytesOf(FileChannel file) throws IOException {
-            return Channels.newInputStream(file.position(0)).readAllBytes();
         }
     }
 }

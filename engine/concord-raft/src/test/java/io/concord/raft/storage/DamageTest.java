@@ -48,15 +48,13 @@ class DamageTest {
 
         forEachByte(Segment.name(7), (rotten, where) -> {
             try (var storage = Storages.open(rotten)) {
-                assertThat(storage.recovery().firstIndex()).as(where).isBetween(7L, 8L);
+                assertThat(storage.lastIndex()).as(where).isBetween(6L, 7L);
                 assertThat(storage.reports())
                         .as(where)
                         .singleElement()
                         .asString()
-                        .contains(Segment.name(7));
-                assertThat(storage.lastIndex())
-                        .as(where)
-                        .isEqualTo(storage.recovery().firstIndex() - 1);
+                        .contains(Segment.name(7))
+                        .containsAnyOf("from entry " + (storage.lastIndex() + 1) + " on", "removed");
             } catch (StorageDamagedException e) {
                 requireAdvice(e, Segment.name(7), where);
             }
@@ -151,7 +149,7 @@ class DamageTest {
 
         try (var storage = Storages.open(empty)) {
             assertThat(storage.lastIndex()).isEqualTo(1);
-            assertThat(storage.recovery().firstIndex()).isEqualTo(2);
+            assertThat(storage.reports()).singleElement().asString().contains("from entry 2 on");
         }
     }
 

@@ -32,12 +32,14 @@ class RecoveryTest {
                 assertThat(storage.lastIndex()).isEqualTo(4 + whole);
                 var rest = (size - synced) % ((written - synced) / 2);
                 // A record begins with its length, whose first three bytes are zeros here, like padding.
-                assertThat(storage.recovery().bytes()).isEqualTo(rest > 3 ? rest : 0);
+                assertThat(storage.reports())
+                        .hasSize(rest > 3 ? 1 : 0)
+                        .allMatch(report -> report.contains("cut " + rest + " bytes"));
                 Storages.append(storage, storage.lastIndex() + 1, 9, 2);
             }
             try (var storage = Storages.open(torn)) {
                 assertThat(storage.lastIndex()).isEqualTo(9);
-                assertThat(storage.recovery()).isEqualTo(RecoveryReport.NOTHING);
+                assertThat(storage.reports()).isEmpty();
             }
         }
     }
@@ -53,8 +55,6 @@ class RecoveryTest {
                     .containsExactly(
                             "fake/log-00000000000000000001.seg: cut 12 bytes that were never synced, from entry 2"
                                     + " on, at byte 94");
-            assertThat(storage.recovery().firstIndex()).isEqualTo(2);
-            assertThat(storage.recovery().bytes()).isEqualTo(12);
         }
     }
 
@@ -86,7 +86,7 @@ class RecoveryTest {
 
         try (var storage = Storages.open(disk)) {
             assertThat(storage.lastIndex()).isOne();
-            assertThat(storage.recovery()).isEqualTo(RecoveryReport.NOTHING);
+            assertThat(storage.reports()).isEmpty();
             assertThat(disk.size(Segment.name(1))).isEqualTo(94);
         }
     }
