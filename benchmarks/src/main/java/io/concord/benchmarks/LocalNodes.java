@@ -14,10 +14,8 @@ import io.concord.core.operation.DataOperation;
 import io.concord.core.operation.Operation;
 import io.concord.core.operation.Reply;
 import io.concord.server.audit.AuditSettings;
-import io.concord.server.config.AccessSettings;
-import io.concord.server.config.ConsoleSettings;
+import io.concord.server.config.ConfigReader;
 import io.concord.server.config.Discovery;
-import io.concord.server.config.HttpsSettings;
 import io.concord.server.config.IdentityLimits;
 import io.concord.server.config.LimitSettings;
 import io.concord.server.config.Member;
@@ -36,6 +34,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
@@ -43,6 +42,8 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** Nodes of one cluster in this process. They talk over TCP on loopback, and each has its own directory. */
 final class LocalNodes implements AutoCloseable {
+    private static final NodeConfig DEFAULTS = ConfigReader.readEmbedded(Map.of(
+            "concord.node.id", "n1", "concord.cluster.members", "n1=127.0.0.1:7800", "concord.auth.enabled", "false"));
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final int THREE = 3;
     private static final int FIRST_PORT = Integer.getInteger("benchmark.first-port", 0);
@@ -179,9 +180,9 @@ final class LocalNodes implements AutoCloseable {
                         founding,
                         Optional.empty(),
                         Optional.empty(),
-                        HttpsSettings.DEFAULT,
+                        DEFAULTS.https(),
                         directory.resolve(id),
-                        AccessSettings.STANDARD,
+                        DEFAULTS.access(),
                         new LimitSettings(8 << 20, 512, 4 << 20, 1000, 4 << 20, 60, 0),
                         30_000,
                         2_000,
@@ -199,9 +200,9 @@ final class LocalNodes implements AutoCloseable {
                                 ReadBarrier.READ_INDEX,
                                 true),
                         1000,
-                        IdentityLimits.NONE,
+                        new IdentityLimits(0, 0, 1, 0, 0),
                         new AuditSettings(directory.resolve("audit.jsonl"), 1, Duration.ofDays(1), 1, true, Set.of()),
-                        ConsoleSettings.STANDARD),
+                        DEFAULTS.console()),
                 Clock.systemUTC(),
                 "benchmark",
                 RaftNode.Times.IGNORED);

@@ -118,7 +118,7 @@ public final class WatchBenchmark {
                 service.watch(
                                 Caller.ANONYMOUS,
                                 "anybody",
-                                new WatchRequest(filter, OptionalLong.empty()),
+                                new WatchRequest(filter, false, OptionalLong.empty()),
                                 Deadline.in(Duration.ofSeconds(10)),
                                 Discard::new)
                         .toCompletableFuture()

@@ -89,12 +89,12 @@ public final class PlainConnection {
      */
     public record Plan(List<URI> endpoints, Duration timeout, boolean once) {}
 
-    /** @param tls empty for the JDK's default */
-    public PlainConnection(Optional<String> token, Optional<SSLContext> tls) {
-        this(() -> token, tls);
-    }
-
-    /** @param token is called for each attempt, and must neither wait nor fail */
+    /**
+     * Creates a connection, and sends nothing yet.
+     *
+     * @param token is called for each attempt, and must neither wait nor fail
+     * @param tls empty for the JDK's default
+     */
     public PlainConnection(Supplier<Optional<String>> token, Optional<SSLContext> tls) {
         this.token = token;
         this.tls = tls;

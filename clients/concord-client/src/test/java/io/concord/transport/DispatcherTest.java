@@ -173,7 +173,7 @@ class DispatcherTest {
 
     private void planRecalls(Reply reply, int times) {
         IntStream.range(0, times)
-                .forEach(i -> exchange.plan(H1, new Answer.Replied(new BatchResponse(1, List.of(reply)))));
+                .forEach(i -> exchange.plan(H1, new Answer.Replied(new BatchResponse(1, List.of(reply), 0))));
     }
 
     @Test
@@ -683,7 +683,7 @@ class DispatcherTest {
         prime();
         var key = "eyJhbGciOiJSUzI1NiJ9.eyJzdWIiOiJhbGljZSJ9";
         var failed = BatchOutcome.Failed.of(ErrorCode.FORBIDDEN, "no rule lets 'alice' write '" + key + "'");
-        exchange.plan(H1, new Answer.Replied(new BatchResponse(0, List.of(Reply.first(failed)))));
+        exchange.plan(H1, new Answer.Replied(new BatchResponse(0, List.of(Reply.first(failed)), 0)));
 
         var refused = put(key, "v");
         settle();

@@ -39,7 +39,7 @@ final class FakeStore {
                 replies[i] = Reply.first(read(read));
             }
         }
-        return new BatchResponse(timeMillis, List.of(replies));
+        return new BatchResponse(timeMillis, List.of(replies), 0);
     }
 
     /** Returns the batches with operations, in order, including repeated ones. */

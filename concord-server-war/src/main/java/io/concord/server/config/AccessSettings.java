@@ -2,7 +2,6 @@ package io.concord.server.config;
 
 import java.time.Duration;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Which tokens are accepted, and who may see the metrics and the API description.
@@ -23,15 +22,6 @@ public record AccessSettings(
         Optional<String> tokensSecret,
         PathAccess metrics,
         PathAccess openapi) {
-    /** The defaults: access control is on, and only tokens of an identity provider are accepted. */
-    public static final AccessSettings STANDARD = new AccessSettings(
-            true,
-            true,
-            new ProviderRules("", Set.of(), ProviderRules.ALGORITHM, Duration.ofDays(31), Duration.ZERO),
-            Duration.ofSeconds(30),
-            Optional.empty(),
-            PathAccess.READER,
-            PathAccess.READER);
 
     /** Returns the tolerance for tokens of the identity provider, which is at most {@link #clockSkew}. */
     public Duration providerClockSkew() {

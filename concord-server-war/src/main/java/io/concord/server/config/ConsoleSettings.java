@@ -9,8 +9,6 @@ import java.util.Optional;
  * @param provider where users log in; empty if they can only enter a token
  */
 public record ConsoleSettings(boolean enabled, Optional<Provider> provider) {
-    /** The defaults: the console is on, and users enter a token. */
-    public static final ConsoleSettings STANDARD = new ConsoleSettings(true, Optional.empty());
 
     /**
      * The console as a public client of an OpenID Connect provider. Nothing here is secret.

@@ -23,14 +23,6 @@ public record HttpsSettings(
         Optional<CertificateSource> certificate,
         Duration reloadPeriod,
         ClientCertificates clients) {
-    /** The defaults: the server creates its certificate, clients show none, and plain HTTP stays on loopback. */
-    public static final HttpsSettings DEFAULT = new HttpsSettings(
-            false,
-            Duration.ofMinutes(1),
-            Duration.ofSeconds(30),
-            Optional.empty(),
-            Duration.ofSeconds(5),
-            ClientCertificates.NONE);
 
     /**
      * How client certificates are used.

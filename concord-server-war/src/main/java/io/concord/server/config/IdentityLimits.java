@@ -10,6 +10,4 @@ package io.concord.server.config;
  * @param leasesMax alive at once in the cluster
  */
 public record IdentityLimits(
-        long requestsPerSecond, long bytesPerSecond, int burstSeconds, int watchersMax, int leasesMax) {
-    public static final IdentityLimits NONE = new IdentityLimits(0, 0, 1, 0, 0);
-}
+        long requestsPerSecond, long bytesPerSecond, int burstSeconds, int watchersMax, int leasesMax) {}

@@ -3,6 +3,7 @@ package io.concord.server.config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -21,7 +22,7 @@ class ConsoleReaderTest {
 
         assertThat(provider.issuer()).isEqualTo("https://login.example.com/");
         assertThat(provider.origins()).containsExactly("https://login.example.com");
-        assertThat(new ConsoleReader(without).read()).isEqualTo(ConsoleSettings.STANDARD);
+        assertThat(new ConsoleReader(without).read()).isEqualTo(new ConsoleSettings(true, Optional.empty()));
     }
 
     @ParameterizedTest

@@ -15,6 +15,10 @@ import java.util.Map;
 
 /** Settings of a node as an operator gives them, read through a real MicroProfile Config. */
 public final class TestSettings {
+    /** The defaults of a single node without access control. */
+    public static final NodeConfig DEFAULTS = ConfigReader.readEmbedded(Map.of(
+            "concord.node.id", "n1", "concord.cluster.members", "n1=127.0.0.1:7800", "concord.auth.enabled", "false"));
+
     private final Map<String, String> properties = new HashMap<>();
     private final Map<String, String> environment = new HashMap<>();
 

@@ -1,12 +1,11 @@
 package io.concord.server.raft;
 
+import static io.concord.server.config.TestSettings.DEFAULTS;
+
 import io.concord.server.audit.AuditSettings;
 import io.concord.server.certificates.ClusterTls;
-import io.concord.server.config.AccessSettings;
-import io.concord.server.config.ConsoleSettings;
 import io.concord.server.config.Discovery;
 import io.concord.server.config.HostPort;
-import io.concord.server.config.HttpsSettings;
 import io.concord.server.config.IdentityLimits;
 import io.concord.server.config.LimitSettings;
 import io.concord.server.config.Member;
@@ -259,9 +258,9 @@ public final class TestNodes {
                 true,
                 Optional.empty(),
                 certificates,
-                HttpsSettings.DEFAULT,
+                DEFAULTS.https(),
                 Path.of("target", directory, id).toAbsolutePath(),
-                AccessSettings.STANDARD,
+                DEFAULTS.access(),
                 new LimitSettings(1 << 20, 512, 4 << 20, 1000, 4 << 20, 60, 0),
                 1000,
                 1000,
@@ -280,9 +279,9 @@ public final class TestNodes {
                         // The tests decide when a new disk gets its vote.
                         false),
                 1000,
-                IdentityLimits.NONE,
+                new IdentityLimits(0, 0, 1, 0, 0),
                 new AuditSettings(Path.of("audit.jsonl"), 1, Duration.ofDays(1), 1, true, Set.of()),
-                ConsoleSettings.STANDARD);
+                DEFAULTS.console());
     }
 
     /**

@@ -142,13 +142,13 @@ class KeptCachesTest {
 
     @Test
     void the_doctor_names_a_cache_that_the_operator_lets_lose_entries() {
-        assertThat(StoreFacts.of(log.localView(), 0).toString()).doesNotContain("codes");
+        assertThat(StoreFacts.of(log.localView(), 0, List.of()).toString()).doesNotContain("codes");
         var override = new DataOperation.CreateNamespace(
                 new Namespace("codes"), Optional.empty(), false, Optional.of(Evictable.YES));
 
         write(override).join();
 
-        assertThat(StoreFacts.of(log.localView(), 0).toString()).contains("codes", "--evictable unset");
+        assertThat(StoreFacts.of(log.localView(), 0, List.of()).toString()).contains("codes", "--evictable unset");
     }
 
     private void open(String cache, Evictable statement) {

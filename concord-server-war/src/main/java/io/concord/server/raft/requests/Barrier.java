@@ -20,14 +20,12 @@ public final class Barrier {
     private boolean underWay;
 
     /**
+     * Creates a barrier with no round under way.
+     *
      * @param round starts a round, which completes when this node has applied every write acknowledged before the round began
      * @param executor starts the next round
+     * @param lease tests whether this node leads with a lease
      */
-    public Barrier(Callable<CompletableFuture<?>> round, Executor executor) {
-        this(round, executor, () -> false);
-    }
-
-    /** @param lease tests whether this node leads with a lease */
     public Barrier(Callable<CompletableFuture<?>> round, Executor executor, BooleanSupplier lease) {
         this.lease = lease;
         this.round = round;

@@ -51,12 +51,7 @@ public final class LockService {
      * @param identity whose waiting requests are counted together
      */
     public record Claim(
-            LockName name, Value value, Expiry expiry, Duration timeout, Object identity, Connection connection) {
-        /** Creates the claim of a caller that stays connected. */
-        public Claim(LockName name, Value value, Expiry expiry, Duration timeout, Object identity) {
-            this(name, value, expiry, timeout, identity, new Connection(() -> false, true));
-        }
-    }
+            LockName name, Value value, Expiry expiry, Duration timeout, Object identity, Connection connection) {}
 
     /**
      * The connection on which a caller waits.

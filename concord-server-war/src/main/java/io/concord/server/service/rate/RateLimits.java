@@ -47,16 +47,8 @@ public final class RateLimits {
      * Admits a request and returns the account that pays for its further cost.
      *
      * @param identity key of the account: equal identities share one
+     * @param reserve is asked only if nothing is left; returns the name of a second account of the identity, with the same limits
      * @throws RateLimitedException if nothing is left; says when to retry
-     */
-    public Account admit(Object identity) {
-        return admit(identity, Optional::empty);
-    }
-
-    /**
-     * Like {@link #admit(Object)}, for a request that may have a second account with the same limits.
-     *
-     * @param reserve is asked only if nothing is left; returns the name of that account among those of the identity
      */
     public Account admit(Object identity, Supplier<Optional<Object>> reserve) {
         if (isOff()) {

@@ -14,10 +14,6 @@ import java.util.OptionalLong;
  * @param fromRevision the first revision to receive; empty for the next one
  */
 public record WatchRequest(WatchFilter filter, boolean previous, OptionalLong fromRevision) {
-    /** Creates a request for events without the previous entry. */
-    public WatchRequest(WatchFilter filter, OptionalLong fromRevision) {
-        this(filter, false, fromRevision);
-    }
 
     /**
      * Returns the permissions that the watch needs: to watch the selected keys, and to read them if events contain the previous

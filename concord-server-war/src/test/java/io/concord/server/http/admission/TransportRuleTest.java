@@ -1,5 +1,6 @@
 package io.concord.server.http.admission;
 
+import static io.concord.server.config.TestSettings.DEFAULTS;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -14,23 +15,23 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TransportRuleTest {
     private static final HttpsSettings ALLOWED = new HttpsSettings(
             true,
-            HttpsSettings.DEFAULT.bodyTimeout(),
-            HttpsSettings.DEFAULT.writeTimeout(),
-            HttpsSettings.DEFAULT.certificate(),
-            HttpsSettings.DEFAULT.reloadPeriod(),
-            HttpsSettings.DEFAULT.clients());
+            DEFAULTS.https().bodyTimeout(),
+            DEFAULTS.https().writeTimeout(),
+            DEFAULTS.https().certificate(),
+            DEFAULTS.https().reloadPeriod(),
+            DEFAULTS.https().clients());
 
     @ParameterizedTest
     @ValueSource(strings = {"127.0.0.1", "127.8.8.8", "::1", "0:0:0:0:0:0:0:1"})
     void plain_http_on_loopback_is_allowed(String address) {
-        assertThatCode(() -> TransportRule.check(HttpsSettings.DEFAULT, request(false, address)))
+        assertThatCode(() -> TransportRule.check(DEFAULTS.https(), request(false, address)))
                 .doesNotThrowAnyException();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"192.0.2.1", "10.0.0.1", "2001:db8::1", "0.0.0.0"})
     void plain_http_on_other_addresses_is_refused_unless_it_is_configured(String address) {
-        assertThatThrownBy(() -> TransportRule.check(HttpsSettings.DEFAULT, request(false, address)))
+        assertThatThrownBy(() -> TransportRule.check(DEFAULTS.https(), request(false, address)))
                 .isInstanceOf(RequestFailure.class)
                 .hasMessageContaining("use HTTPS");
 
@@ -41,7 +42,7 @@ class TransportRuleTest {
     @ParameterizedTest
     @ValueSource(strings = {"127.0.0.1", "192.0.2.1"})
     void https_is_allowed_on_all_addresses(String address) {
-        assertThatCode(() -> TransportRule.check(HttpsSettings.DEFAULT, request(true, address)))
+        assertThatCode(() -> TransportRule.check(DEFAULTS.https(), request(true, address)))
                 .doesNotThrowAnyException();
     }
 

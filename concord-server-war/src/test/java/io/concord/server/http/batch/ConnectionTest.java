@@ -117,7 +117,7 @@ class ConnectionTest {
 
     @Test
     void a_single_request_has_the_timeout_and_the_deadline_of_its_message() {
-        var single = new SingleRequest("POST", "/v1/locks/nightly", "ttl=5s", "a");
+        var single = new SingleRequest("POST", "/v1/locks/nightly", "ttl=5s", "a", "", ByteBuffer.allocate(0));
         var message = new ConnectionRequest(1, 250, 1_000, "", ByteBuffer.wrap(single.encode()));
 
         var request = new FrameRequest(message, single, Caller.ANONYMOUS, "127.0.0.1");
@@ -162,7 +162,7 @@ class ConnectionTest {
     }
 
     private static ConnectionRequest single(String method, String path, String query, String id) {
-        return request(1, new SingleRequest(method, path, query, id).encode());
+        return request(1, new SingleRequest(method, path, query, id, "", ByteBuffer.allocate(0)).encode());
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.concord.server.http.callers;
 
+import static io.concord.server.config.TestSettings.DEFAULTS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -167,7 +168,7 @@ class SignedTokensTest {
         var keys = new ProviderKeys(source, data, () -> NOW);
         owners.add(keys);
         keys.start(Duration.ofDays(1));
-        var standard = AccessSettings.STANDARD;
+        var standard = DEFAULTS.access();
         var rules = new ProviderRules(ISSUER, Set.of("concord"), "ES256", Duration.ofDays(1), Duration.ZERO);
         return new SignedTokens(
                 new AccessSettings(

@@ -96,7 +96,12 @@ class LockLifeTest {
     /** Asks a node for the lock, without waiting for it. */
     private LockService.Claimed ask(String node, String caller) {
         var claim = new LockService.Claim(
-                NIGHTLY, LockQueue.sharing(false), Expiry.after(LONG.toMillis()), Duration.ZERO, caller);
+                NIGHTLY,
+                LockQueue.sharing(false),
+                Expiry.after(LONG.toMillis()),
+                Duration.ZERO,
+                caller,
+                new LockService.Connection(() -> false, true));
         return locks(node).acquire(context(caller), claim).toCompletableFuture().join();
     }
 

@@ -11,6 +11,7 @@ import io.concord.core.model.Author;
 import io.concord.core.protocol.client.CacheCounts;
 import io.concord.core.protocol.client.ClientInstance;
 import io.concord.core.protocol.client.InstanceReport;
+import io.concord.core.protocol.client.InstanceReport.KeyKinds;
 import io.concord.server.service.CacheRequests;
 import io.concord.server.service.cache.CacheReports;
 import java.time.Duration;
@@ -70,7 +71,8 @@ class NodeSubscribersTest {
 
     private static void assertReportsAndQuestionsTravel(CacheReports ofInstance, CacheReports ofOperator) {
         var instance = new ClientInstance("1f", "\"shop\"\n", "web-1", 7, "1");
-        var cache = new InstanceReport.Cache(PRICES, "local", List.of(), CacheCounts.NONE, 0, "", false);
+        var cache = new InstanceReport.Cache(
+                PRICES, "local", List.of(), CacheCounts.NONE, 0, "", false, List.of(), KeyKinds.UNKNOWN);
         var number = new AtomicLong();
         await().atMost(NodeCluster.TIMEOUT).untilAsserted(() -> {
             ofInstance.accept(

@@ -118,7 +118,7 @@ class SlowReadersTest {
                 TestNodes.quorum(Optional::empty),
                 threads.timers(),
                 answers,
-                new Barrier(() -> leader, completions),
+                new Barrier(() -> leader, completions, () -> false),
                 new AppliedTime(missed -> {}),
                 new PauseWatch(System::nanoTime),
                 new LevelGate(Formats.CURRENT, () -> 1, () -> {

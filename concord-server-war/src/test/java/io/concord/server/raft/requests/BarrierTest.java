@@ -17,7 +17,8 @@ class BarrierTest {
                 rounds.add(round);
                 return round;
             },
-            Runnable::run);
+            Runnable::run,
+            () -> false);
 
     @Test
     void a_read_that_arrives_during_a_round_waits_for_the_next_one() {
@@ -77,7 +78,8 @@ class BarrierTest {
                     }
                     return CompletableFuture.completedFuture(null);
                 },
-                Runnable::run);
+                Runnable::run,
+                () -> false);
 
         assertThat(sometimes.join()).isCompletedExceptionally();
         broken.set(false);

@@ -50,7 +50,8 @@ class LevelGateTest {
                         rounds.add(new CompletableFuture<>());
                         return rounds.get(rounds.size() - 1);
                     },
-                    Runnable::run),
+                    Runnable::run,
+                    () -> false),
             new AppliedTime(missed -> {}),
             new PauseWatch(System::nanoTime),
             gate(() -> level),

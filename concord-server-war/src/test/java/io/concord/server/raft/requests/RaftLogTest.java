@@ -49,7 +49,8 @@ class RaftLogTest {
                         rounds.add(round);
                         return round;
                     },
-                    Runnable::run),
+                    Runnable::run,
+                    () -> false),
             new AppliedTime(missed -> {}),
             pauses,
             LevelGateTest.gate(() -> 1),

@@ -8,6 +8,7 @@ import io.concord.core.protocol.client.CacheCounts;
 import io.concord.core.protocol.client.CacheCounts.Count;
 import io.concord.core.protocol.client.ClientInstance;
 import io.concord.core.protocol.client.InstanceReport;
+import io.concord.core.protocol.client.InstanceReport.KeyKinds;
 import io.concord.core.state.Subscriber;
 import io.concord.server.service.cache.CacheReports.User;
 import java.util.Collections;
@@ -48,7 +49,8 @@ class CacheReportsTest implements CacheReports.Host {
         return new InstanceReport(
                 new ClientInstance(id, "shop", id, 7, "1"),
                 ++number,
-                List.of(new InstanceReport.Cache(PRICES, "local", List.of(), counts, 0, "", false)),
+                List.of(new InstanceReport.Cache(
+                        PRICES, "local", List.of(), counts, 0, "", false, List.of(), KeyKinds.UNKNOWN)),
                 List.of(answers));
     }
 
@@ -133,7 +135,9 @@ class CacheReportsTest implements CacheReports.Host {
                         CacheCounts.NONE,
                         0,
                         "",
-                        false))
+                        false,
+                        List.of(),
+                        KeyKinds.UNKNOWN))
                 .toList();
 
         for (int release = 0; release < 3; release++) {

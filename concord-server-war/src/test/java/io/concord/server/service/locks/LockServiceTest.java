@@ -87,7 +87,12 @@ class LockServiceTest {
     /** Asks for a lock with a request id that is the caller's name. */
     private CompletableFuture<LockService.Claimed> ask(LockName name, String caller, Value value, Duration timeout) {
         var claim = new LockService.Claim(
-                name, value, Expiry.after(TTL.plus(timeout).toMillis()), timeout, caller);
+                name,
+                value,
+                Expiry.after(TTL.plus(timeout).toMillis()),
+                timeout,
+                caller,
+                new LockService.Connection(() -> false, true));
         return locks.acquire(by(caller, caller), claim).toCompletableFuture();
     }
 
@@ -222,7 +227,8 @@ class LockServiceTest {
                 LockQueue.sharing(false),
                 Expiry.after(LONG.multipliedBy(6).toMillis()),
                 Duration.ZERO,
-                "a");
+                "a",
+                new LockService.Connection(() -> false, true));
         long token = token(locks.acquire(by("a", "r"), claim).toCompletableFuture());
 
         log.pass(Duration.ofMinutes(20).toMillis());
@@ -325,7 +331,13 @@ class LockServiceTest {
                 new Caller(new Author("https://issuer.example", "r"), Set.of(Role.READER)),
                 new RequestId("r"),
                 Deadline.in(Duration.ofSeconds(1)));
-        var claim = new LockService.Claim(NIGHTLY, LockQueue.sharing(false), Expiry.never(), Duration.ZERO, "r");
+        var claim = new LockService.Claim(
+                NIGHTLY,
+                LockQueue.sharing(false),
+                Expiry.never(),
+                Duration.ZERO,
+                "r",
+                new LockService.Connection(() -> false, true));
 
         var refused = locks.acquire(reader, claim);
 

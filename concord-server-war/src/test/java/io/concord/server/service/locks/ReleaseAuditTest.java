@@ -41,7 +41,13 @@ class ReleaseAuditTest {
     void acquire() throws IOException {
         node = EndpointNode.start(directory);
         locks = node.locks();
-        var claim = new LockService.Claim(REPORT, LockQueue.sharing(false), Expiry.after(60_000), Duration.ZERO, ALICE);
+        var claim = new LockService.Claim(
+                REPORT,
+                LockQueue.sharing(false),
+                Expiry.after(60_000),
+                Duration.ZERO,
+                ALICE,
+                new LockService.Connection(() -> false, true));
         var claimed =
                 locks.acquire(by(ALICE, "acquire"), claim).toCompletableFuture().join();
         token = claimed.reply().outcome().revision();

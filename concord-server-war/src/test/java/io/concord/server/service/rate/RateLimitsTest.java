@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import io.concord.core.protocol.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
@@ -21,7 +22,7 @@ class RateLimitsTest {
     }
 
     private static long refusedFor(RateLimits limits, String identity) {
-        var refusal = catchThrowableOfType(RateLimitedException.class, () -> limits.admit(identity));
+        var refusal = catchThrowableOfType(RateLimitedException.class, () -> limits.admit(identity, Optional::empty));
         assertThat(refusal).isNotNull();
         assertThat(refusal.code()).isEqualTo(ErrorCode.TOO_MANY_REQUESTS);
         return refusal.retryAfterSeconds();
@@ -29,7 +30,7 @@ class RateLimitsTest {
 
     private static void take(RateLimits limits, String identity, int count) {
         for (int i = 0; i < count; i++) {
-            limits.admit(identity);
+            limits.admit(identity, Optional::empty);
         }
     }
 
@@ -59,7 +60,7 @@ class RateLimitsTest {
     @Test
     void a_refused_caller_is_admitted_after_the_announced_time_and_not_before() {
         var limits = limits(2, 0, 1);
-        var account = limits.admit("alice");
+        var account = limits.admit("alice", Optional::empty);
         // Like a batch of 20 operations: the next request is possible after nine and a half seconds.
         account.chargeRequests(19);
 
@@ -69,26 +70,26 @@ class RateLimitsTest {
         nanos.addAndGet((seconds - 1) * SECOND);
         assertThat(refusedFor(limits, "alice")).isEqualTo(1);
         nanos.addAndGet(SECOND);
-        assertThatCode(() -> limits.admit("alice")).doesNotThrowAnyException();
+        assertThatCode(() -> limits.admit("alice", Optional::empty)).doesNotThrowAnyException();
     }
 
     @Test
     void bodies_are_charged_after_they_arrived_and_may_exceed_the_burst() {
         var limits = limits(0, 1_000, 2);
-        limits.admit("alice").chargeBytes(7_000);
+        limits.admit("alice", Optional::empty).chargeBytes(7_000);
 
         long seconds = refusedFor(limits, "alice");
 
         assertThat(refused).containsExactly("bytes");
         assertThat(seconds).isEqualTo(6);
         nanos.addAndGet(seconds * SECOND);
-        assertThatCode(() -> limits.admit("alice")).doesNotThrowAnyException();
+        assertThatCode(() -> limits.admit("alice", Optional::empty)).doesNotThrowAnyException();
     }
 
     @Test
     void a_request_refused_for_its_bytes_does_not_count_as_a_request() {
         var limits = limits(2, 1_000, 1);
-        limits.admit("alice").chargeBytes(1_500);
+        limits.admit("alice", Optional::empty).chargeBytes(1_500);
         refusedFor(limits, "alice");
         refusedFor(limits, "alice");
 
@@ -104,19 +105,19 @@ class RateLimitsTest {
         take(limits, "alice", 100_000);
 
         assertThat(limits.accountCount()).isZero();
-        assertThat(limits.admit("alice").countsBytes()).isFalse();
+        assertThat(limits.admit("alice", Optional::empty).countsBytes()).isFalse();
     }
 
     @Test
     void only_accounts_that_are_full_again_are_forgotten() {
         var limits = limits(10, 0, 1);
         for (int i = 0; i < RateLimits.ACCOUNTS_MAX - 1; i++) {
-            limits.admit("user-" + i);
+            limits.admit("user-" + i, Optional::empty);
         }
         nanos.addAndGet(SECOND);
         take(limits, "alice", 10);
 
-        limits.admit("bob");
+        limits.admit("bob", Optional::empty);
 
         assertThat(limits.accountCount()).isEqualTo(2);
         refusedFor(limits, "alice");
@@ -126,15 +127,15 @@ class RateLimitsTest {
     void identities_beyond_the_largest_number_of_accounts_share_one() {
         var limits = limits(10, 0, 1);
         for (int i = 0; i < RateLimits.ACCOUNTS_MAX; i++) {
-            limits.admit("user-" + i);
+            limits.admit("user-" + i, Optional::empty);
         }
 
         for (int i = 0; i < 10; i++) {
-            limits.admit("late-" + i);
+            limits.admit("late-" + i, Optional::empty);
         }
 
         refusedFor(limits, "late-11");
         assertThat(limits.accountCount()).isEqualTo(RateLimits.ACCOUNTS_MAX);
-        assertThatCode(() -> limits.admit("user-7")).doesNotThrowAnyException();
+        assertThatCode(() -> limits.admit("user-7", Optional::empty)).doesNotThrowAnyException();
     }
 }

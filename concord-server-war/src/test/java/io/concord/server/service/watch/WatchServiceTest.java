@@ -123,7 +123,7 @@ class WatchServiceTest {
             service.watch(
                             READER.withAuditRecord(auditRecord),
                             "somebody",
-                            new WatchRequest(Filters.EVERYTHING, from),
+                            new WatchRequest(Filters.EVERYTHING, false, from),
                             Deadline.in(Duration.ofSeconds(5)),
                             RecordingSink::new)
                     .toCompletableFuture()
@@ -154,7 +154,7 @@ class WatchServiceTest {
         service.watch(
                         caller,
                         "somebody",
-                        new WatchRequest(Filters.EVERYTHING, from),
+                        new WatchRequest(Filters.EVERYTHING, false, from),
                         Deadline.in(Duration.ofSeconds(5)),
                         () -> sink)
                 .toCompletableFuture()

@@ -22,11 +22,7 @@ public record StoreFacts(long evictableBytes, List<Finding> namespaces) {
         namespaces = List.copyOf(namespaces);
     }
 
-    public static StoreFacts of(KeyspaceView view, long localHits) {
-        return of(view, localHits, List.of());
-    }
-
-    /** Also reports the subscribers that have recently delayed a writer. */
+    /** Checks the namespaces and loans of a view, and reports the subscribers that have recently delayed a writer. */
     public static StoreFacts of(KeyspaceView view, long localHits, List<Subscriber> delays) {
         return new StoreFacts(
                 view.evictableBytes(),

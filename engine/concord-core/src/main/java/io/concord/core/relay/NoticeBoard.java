@@ -61,11 +61,6 @@ public final class NoticeBoard {
     /** A term, and the time of the wall clock at which its leader began. */
     public record Start(long term, long wallMillis) {}
 
-    /** Begins a term on a member that knows nothing of earlier ones. */
-    NoticeBoard(long term, Subscriptions view, long nowMillis) {
-        this(new Start(term, 0), view, new Absences(), nowMillis);
-    }
-
     /** Begins a term. The view must contain all entries of earlier terms. */
     public NoticeBoard(Start start, Subscriptions view, Absences absences, long nowMillis) {
         absences.follow(view, nowMillis);

@@ -42,7 +42,7 @@ class NoticeBoardTest {
 
     NoticeBoardTest() {
         keyspace.reach(FormatLevel.FIFTH);
-        board = new NoticeBoard(1, view(), now);
+        board = new NoticeBoard(new NoticeBoard.Start(1, 0), view(), new Absences(), now);
         writer = new Client("writer", PRICES);
         reader = new Client("reader", PRICES);
     }
@@ -310,7 +310,7 @@ class NoticeBoardTest {
 
     @Test
     void a_new_leader_keeps_the_values_once_all_subscribers_have_delivered() {
-        board = new NoticeBoard(2, view(), now);
+        board = new NoticeBoard(new NoticeBoard.Start(2, 0), view(), new Absences(), now);
         board.served(now);
 
         reader.deliver();
@@ -354,7 +354,7 @@ class NoticeBoardTest {
 
     @Test
     void a_client_without_a_subscription_drops_the_values_of_an_earlier_term() {
-        board = new NoticeBoard(2, view(), now);
+        board = new NoticeBoard(new NoticeBoard.Start(2, 0), view(), new Absences(), now);
         var request = new Listen(Subscribe.JOIN, "late", reader.seen, List.of(PRICES), true, 0);
 
         var news = board.answer(request, Samples.ALICE, view());

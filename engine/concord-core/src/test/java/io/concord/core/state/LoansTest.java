@@ -93,7 +93,7 @@ class LoansTest {
 
         assertThat(store.apply(TEA)).isInstanceOf(DataOutcome.Written.class);
         assertThat(hold(2, 1).holder()).isEqualTo(DataOutcome.Held.NO_HOLDER);
-        assertThat(StoreFacts.of(store.view(), 7).namespaces().toString())
+        assertThat(StoreFacts.of(store.view(), 7, List.of()).namespaces().toString())
                 .contains("7 local hits and 1 recalls", "ms for the near cache of the client 'shop'");
     }
 

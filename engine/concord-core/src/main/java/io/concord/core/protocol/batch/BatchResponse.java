@@ -17,8 +17,4 @@ public record BatchResponse(long timeMillis, List<Reply> replies, long stamp) {
         replies = List.copyOf(replies);
         BatchRequest.requireSize(replies);
     }
-
-    public BatchResponse(long timeMillis, List<Reply> replies) {
-        this(timeMillis, replies, 0);
-    }
 }

@@ -42,11 +42,6 @@ public record SingleRequest(String method, String path, String query, String req
 
     private static final int HEAD_BYTES_TYPICAL = 256;
 
-    /** Creates a request that has no body. */
-    public SingleRequest(String method, String path, String query, String requestId) {
-        this(method, path, query, requestId, "", ByteBuffer.allocate(0));
-    }
-
     /** Returns whether requests with this path can go over a standing connection. */
     public static boolean isSupported(String path) {
         return path.equals(Routes.TRANSACTIONS)

@@ -50,18 +50,6 @@ public record InstanceReport(ClientInstance instance, long number, List<Cache> c
             KeyKinds keys) {
         public static final String LOCAL = "local";
 
-        /** Creates the report of a cache that follows no tables. */
-        public Cache(
-                Namespace namespace,
-                String mode,
-                List<Setting> settings,
-                CacheCounts counts,
-                long localEntries,
-                String problem,
-                boolean closed) {
-            this(namespace, mode, settings, counts, localEntries, problem, closed, List.of(), KeyKinds.UNKNOWN);
-        }
-
         public Cache {
             mode = cut(mode, 20);
             settings = settings.stream().limit(SETTINGS_MAX).toList();

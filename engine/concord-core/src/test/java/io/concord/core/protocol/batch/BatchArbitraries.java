@@ -98,7 +98,8 @@ final class BatchArbitraries {
 
     static Arbitrary<BatchResponse> responses() {
         var replies = Combinators.combine(outcomes(), BOOLS).as(Reply::new);
-        return Combinators.combine(TIMES, replies.list().ofMaxSize(20)).as(BatchResponse::new);
+        return Combinators.combine(TIMES, replies.list().ofMaxSize(20))
+                .as((time, list) -> new BatchResponse(time, list, 0));
     }
 
     private static Arbitrary<BatchOperation> operations() {

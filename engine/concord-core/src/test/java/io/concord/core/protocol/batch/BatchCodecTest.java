@@ -90,7 +90,7 @@ class BatchCodecTest {
     void one_request_can_have_all_operations_and_one_response_all_outcomes() {
         var request = new BatchRequest(List.copyOf(BatchSamples.operations().values()));
         var response = new BatchResponse(
-                BatchSamples.TIME_MILLIS, List.copyOf(BatchSamples.replies().values()));
+                BatchSamples.TIME_MILLIS, List.copyOf(BatchSamples.replies().values()), 0);
 
         assertThat(BatchCodec.decodeRequest(BatchCodec.encode(request))).isEqualTo(request);
         assertThat(BatchCodec.decodeResponse(BatchCodec.encode(response))).isEqualTo(response);
@@ -190,7 +190,7 @@ class BatchCodecTest {
     }
 
     private static BatchResponse response(Reply reply) {
-        return new BatchResponse(BatchSamples.TIME_MILLIS, List.of(reply));
+        return new BatchResponse(BatchSamples.TIME_MILLIS, List.of(reply), 0);
     }
 
     static void refuseOrDecodeRequest(byte[] damaged) {
