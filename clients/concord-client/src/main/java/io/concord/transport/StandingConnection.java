@@ -1,5 +1,6 @@
 package io.concord.transport;
 
+import io.concord.core.format.Buffers;
 import io.concord.core.format.FormatException;
 import io.concord.core.model.Escaped;
 import io.concord.core.protocol.batch.ConnectionAnswer;
@@ -319,12 +320,6 @@ final class StandingConnection {
         return " (" + (code + " " + reason).strip() + ")";
     }
 
-    private static byte[] bytesOf(ByteBuffer data) {
-        var bytes = new byte[data.remaining()];
-        data.get(bytes);
-        return bytes;
-    }
-
     private void receive(byte[] whole) {
         ConnectionAnswer part;
         try {
@@ -339,7 +334,7 @@ final class StandingConnection {
         }
         request.message().wasRead();
         var body = request.body();
-        body.writeBytes(bytesOf(part.body()));
+        body.writeBytes(Buffers.remaining(part.body()));
         long bytesMax = BoundedBody.limit(part.status(), request.bytesMax());
         if (body.size() > bytesMax) {
             end(BoundedBody.tooLong("more than " + bytesMax + " bytes", bytesMax));

@@ -36,10 +36,7 @@ final class AuditFiles {
 
     /** Opens the current file, or creates it. Only its owner may read and write it. */
     FileChannel open() throws IOException {
-        // Before JDK 17.0.14, createDirectories fails if the directory is a symbolic link.
-        if (!Files.isDirectory(directory)) {
-            Files.createDirectories(directory);
-        }
+        LocalFiles.createDirectories(directory);
         var channel =
                 FileChannel.open(current, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
         LocalFiles.makePrivate(current);

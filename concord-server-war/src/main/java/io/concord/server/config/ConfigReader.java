@@ -1,5 +1,6 @@
 package io.concord.server.config;
 
+import io.concord.core.format.LocalFiles;
 import io.concord.core.model.Limits;
 import io.concord.server.audit.AuditKind;
 import io.concord.server.audit.AuditSettings;
@@ -249,10 +250,7 @@ public final class ConfigReader {
 
     private static boolean writable(Path directory) {
         try {
-            // Before JDK 17.0.14, createDirectories refuses a symbolic link to a directory.
-            if (!Files.isDirectory(directory)) {
-                Files.createDirectories(directory);
-            }
+            LocalFiles.createDirectories(directory);
             return Files.isWritable(directory);
         } catch (IOException e) {
             return false;

@@ -41,10 +41,7 @@ record NewBackup(Path directory, @Nullable Path target) {
     Done write(Content content, Terminal terminal) {
         Path temporary = null;
         try {
-            // Before JDK 17.0.14, createDirectories refuses a symbolic link to a directory.
-            if (!Files.isDirectory(directory)) {
-                Files.createDirectories(directory);
-            }
+            LocalFiles.createDirectories(directory);
             removeAbandoned();
             temporary = LocalFiles.createPrivateFile(directory, PREFIX, SUFFIX);
             new File(temporary.toString()).deleteOnExit();

@@ -17,7 +17,8 @@ public final class AtExit {
         }
     }
 
-    private static void remove(Thread hook) {
+    /** Removes a shutdown hook, unless it runs already. */
+    public static void remove(Thread hook) {
         try {
             Runtime.getRuntime().removeShutdownHook(hook);
         } catch (IllegalStateException e) {

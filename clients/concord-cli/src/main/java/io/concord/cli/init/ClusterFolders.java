@@ -3,6 +3,7 @@ package io.concord.cli.init;
 import io.concord.cli.console.CommandFailure;
 import io.concord.cli.dev.keys.PemAuthority;
 import io.concord.cli.dev.keys.RandomSecret;
+import io.concord.core.format.LocalFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -48,9 +49,7 @@ record ClusterFolders(Path directory, Clock clock) {
     /** Writes the folders of a new cluster. The directory must be missing or empty. */
     void create(Cluster cluster, String image) throws IOException {
         cluster.members().forEach(ClusterFolders::requireUnreserved);
-        if (!Files.isDirectory(directory)) {
-            Files.createDirectories(directory);
-        }
+        LocalFiles.createDirectories(directory);
         try (var files = new StagedFiles(directory)) {
             requireEmpty();
             Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString(PRIVATE_FOLDER));

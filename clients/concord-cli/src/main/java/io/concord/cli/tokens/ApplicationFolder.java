@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import io.concord.cli.console.CommandFailure;
 import io.concord.cli.remote.Access;
 import io.concord.cli.rules.GrantText;
+import io.concord.core.format.LocalFiles;
 import jakarta.json.JsonObject;
 import java.io.IOException;
 import java.net.URI;
@@ -37,9 +38,7 @@ record ApplicationFolder(String name, Path folder) {
     /** Creates the folder if it is missing. */
     PendingFile openToken() {
         try {
-            if (!Files.isDirectory(folder)) {
-                Files.createDirectories(folder);
-            }
+            LocalFiles.createDirectories(folder);
         } catch (IOException e) {
             throw PendingFile.notWritable(folder, e);
         }

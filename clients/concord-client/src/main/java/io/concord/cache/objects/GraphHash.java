@@ -1,9 +1,9 @@
 package io.concord.cache.objects;
 
 import io.concord.cache.objects.ValueGraph.Node;
+import io.concord.core.format.Sha256;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -26,7 +26,7 @@ final class GraphHash {
     /** Each round lets a colour cover the neighbours at one more node's distance. */
     private static final int ROUNDS_MAX = 32;
 
-    private final MessageDigest sha = sha();
+    private final MessageDigest sha = Sha256.newDigest();
 
     /** The nodes that lead to a cycle, and those whose parts are being hashed. */
     private final IdentityHashMap<Node, Vertex> cyclic = new IdentityHashMap<>();
@@ -174,13 +174,5 @@ final class GraphHash {
         }
         bytes.asCharBuffer().put(text);
         return ByteBuffer.wrap(sha.digest(bytes.array())).getLong();
-    }
-
-    static MessageDigest sha() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
     }
 }

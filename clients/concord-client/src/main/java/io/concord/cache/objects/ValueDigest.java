@@ -1,5 +1,6 @@
 package io.concord.cache.objects;
 
+import io.concord.core.format.Sha256;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -51,7 +52,7 @@ public final class ValueDigest {
 
     /** Returns one hash of the whole value and of a text. */
     public long with(String salt) {
-        return GraphHash.hash(GraphHash.sha(), salt, total);
+        return GraphHash.hash(Sha256.newDigest(), salt, total);
     }
 
     /** Returns the paths with different data, apart from those that either value could not read. */

@@ -1,5 +1,6 @@
 package io.concord.cache.objects;
 
+import io.concord.core.format.Sha256;
 import io.concord.jcache.codec.Atoms;
 import io.concord.jcache.codec.DeclaredTypes;
 import io.concord.jcache.codec.HibernateValues;
@@ -75,7 +76,7 @@ final class ValueGraph {
     final Node root;
 
     private final boolean isLenient;
-    private final MessageDigest sha = GraphHash.sha();
+    private final MessageDigest sha = Sha256.newDigest();
     private final Map<Class<?>, IdentityHashMap<Object, Node>> knownByView = new HashMap<>();
     private final Deque<Due> due = new ArrayDeque<>();
 

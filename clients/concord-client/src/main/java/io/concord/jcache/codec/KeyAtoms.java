@@ -1,5 +1,6 @@
 package io.concord.jcache.codec;
 
+import io.concord.core.format.Buffers;
 import java.io.File;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -97,9 +98,7 @@ final class KeyAtoms {
 
     /** Returns the remaining bytes, which are all that {@code equals} compares. */
     private static String text(ByteBuffer buffer) {
-        var bytes = new byte[buffer.remaining()];
-        buffer.duplicate().get(bytes);
-        return HEX.formatHex(bytes);
+        return HEX.formatHex(Buffers.remaining(buffer));
     }
 
     private static String text(InetSocketAddress address) {

@@ -1,5 +1,6 @@
 package io.concord.jcache.codec;
 
+import io.concord.core.format.Buffers;
 import io.concord.core.model.InvalidValueException;
 import io.concord.core.model.Value;
 import io.concord.jcache.api.UndecodableException;
@@ -155,7 +156,7 @@ record TaggedValueCodec<V>(Class<V> type, Serial serial, long compressFromBytes,
     static int uncompressedBytes(Value value) {
         var bytes = value.asByteBuffer();
         return value.contentType().equals(CONTENT_TYPE) && bytes.hasRemaining() && bytes.get() == COMPRESSED
-                ? Compression.expand(rest(bytes), Integer.MAX_VALUE).length
+                ? Compression.expand(Buffers.remaining(bytes), Integer.MAX_VALUE).length
                 : value.size();
     }
 
@@ -164,7 +165,8 @@ record TaggedValueCodec<V>(Class<V> type, Serial serial, long compressFromBytes,
             return bytes;
         }
         bytes.get();
-        return ByteBuffer.wrap(Compression.expand(rest(bytes), serial.settings().bytesMax()));
+        return ByteBuffer.wrap(
+                Compression.expand(Buffers.remaining(bytes), serial.settings().bytesMax()));
     }
 
     private Object read(ByteBuffer bytes, ValueInput.Purpose purpose) {
@@ -177,13 +179,13 @@ record TaggedValueCodec<V>(Class<V> type, Serial serial, long compressFromBytes,
             return atom.read(Texts.decode(bytes, StandardCharsets.UTF_8));
         }
         return switch (tag) {
-            case BYTES -> rest(bytes);
+            case BYTES -> Buffers.remaining(bytes);
             case KeyTags.STRING -> Texts.decode(bytes, StandardCharsets.UTF_8);
-            case KeyTags.ILL_FORMED_STRING -> Texts.ofUnits(rest(bytes));
+            case KeyTags.ILL_FORMED_STRING -> Texts.ofUnits(Buffers.remaining(bytes));
 
             case KeyTags.ENUM -> constant(Texts.decode(bytes, StandardCharsets.UTF_8), purpose);
             case KeyTags.SERIALIZED, KeyTags.OBJECT ->
-                Labelled.read(rest(bytes), stream -> serial.read(stream, purpose));
+                Labelled.read(Buffers.remaining(bytes), stream -> serial.read(stream, purpose));
             default ->
                 throw new UndecodableException(
                         "the value has the unknown tag " + (int) tag + "; a newer release may have written it");
@@ -199,12 +201,6 @@ record TaggedValueCodec<V>(Class<V> type, Serial serial, long compressFromBytes,
             }
             throw e;
         }
-    }
-
-    private static byte[] rest(ByteBuffer bytes) {
-        var rest = new byte[bytes.remaining()];
-        bytes.get(rest);
-        return rest;
     }
 
     private static Value tagged(char tag, byte[] body) {

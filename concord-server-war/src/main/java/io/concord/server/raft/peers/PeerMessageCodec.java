@@ -22,7 +22,6 @@ import io.concord.server.service.Confirmations.Confirmation;
 import io.concord.server.service.MemberReport;
 import io.concord.server.service.cache.CacheRemovals;
 import io.concord.server.service.cache.CacheUse;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
@@ -188,7 +187,7 @@ final class PeerMessageCodec {
         in.version(known, Format.PEER_MESSAGE);
         var tag = in.u8();
         var message = switch (tag) {
-            case SUBMIT -> new PeerMessage.Submit(in.i64(), copy(in.bytes()));
+            case SUBMIT -> new PeerMessage.Submit(in.i64(), in.byteArray());
             case ANSWER -> new PeerMessage.Answer(in.i64(), readAttempt(in));
             case REPORT -> new PeerMessage.Report(readReport(in));
             case FAULTS ->
@@ -286,7 +285,7 @@ final class PeerMessageCodec {
     private static Attempt readAttempt(ByteReader in) {
         var kind = in.u8();
         return switch (kind) {
-            case APPLIED -> new Attempt.Applied(in.i64(), copy(in.bytes()));
+            case APPLIED -> new Attempt.Applied(in.i64(), in.byteArray());
             case NOT_LEADER -> new Attempt.NotLeader();
             case OVERLOADED -> new Attempt.Overloaded();
             case LOST -> new Attempt.Lost();
@@ -324,11 +323,5 @@ final class PeerMessageCodec {
                 in.string(),
                 in.i64(),
                 in.string());
-    }
-
-    private static byte[] copy(ByteBuffer buffer) {
-        var bytes = new byte[buffer.remaining()];
-        buffer.get(bytes);
-        return bytes;
     }
 }

@@ -5,8 +5,8 @@ import io.concord.core.format.ByteWriter;
 import io.concord.core.format.FormatException;
 import io.concord.core.format.FormatLevel;
 import io.concord.core.format.Sha256;
-import io.concord.core.model.InvalidValueException;
 import io.concord.core.model.Limits;
+import io.concord.core.wire.Messages;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -133,14 +133,8 @@ public final class BackupReader {
     }
 
     private BackupHeader readHeader() throws IOException {
-        try {
-            var frame = new ByteReader(RecordFormat.FORMAT, readFrame());
-            var read = BackupHeader.read(frame);
-            frame.expectEnd();
-            return read;
-        } catch (InvalidValueException e) {
-            throw new FormatException("backup has an invalid header: " + e.getMessage(), e);
-        }
+        var frame = new ByteReader(RecordFormat.FORMAT, readFrame());
+        return Messages.read(frame, BackupHeader::read, "backup has an invalid header");
     }
 
     private List<SavedTokens> readTokens() throws IOException {

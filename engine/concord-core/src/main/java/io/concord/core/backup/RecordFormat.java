@@ -1,18 +1,19 @@
 package io.concord.core.backup;
 
 import io.concord.core.access.RuleFormat;
+import io.concord.core.format.Buffers;
 import io.concord.core.format.ByteReader;
 import io.concord.core.format.ByteWriter;
 import io.concord.core.format.FormatException;
 import io.concord.core.format.FormatLevel;
 import io.concord.core.history.HistoryFormat;
 import io.concord.core.model.Entry;
-import io.concord.core.model.InvalidValueException;
 import io.concord.core.model.Lifetime;
 import io.concord.core.model.Limits;
 import io.concord.core.model.Namespace;
 import io.concord.core.wire.EntryFormat;
 import io.concord.core.wire.EvictionFormat;
+import io.concord.core.wire.Messages;
 import io.concord.core.wire.TokenFormat;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -77,9 +78,7 @@ public final class RecordFormat {
 
     /** Decodes the remaining bytes of a buffer as one record; the position of the buffer does not change. */
     public static BackupRecord decode(ByteBuffer bytes) {
-        var copy = new byte[bytes.remaining()];
-        bytes.duplicate().get(copy);
-        return decode(copy);
+        return decode(Buffers.remaining(bytes));
     }
 
     /**
@@ -104,13 +103,7 @@ public final class RecordFormat {
     }
 
     private static BackupRecord decode(ByteReader in) {
-        try {
-            var record = read(in);
-            in.expectEnd();
-            return record;
-        } catch (InvalidValueException e) {
-            throw new FormatException("backup holds an invalid value: " + e.getMessage(), e);
-        }
+        return Messages.read(in, RecordFormat::read, "backup holds an invalid value");
     }
 
     private static BackupRecord read(ByteReader in) {

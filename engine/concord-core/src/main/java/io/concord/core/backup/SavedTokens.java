@@ -8,6 +8,7 @@ import io.concord.core.model.Limits;
 import io.concord.core.token.IssuedToken;
 import io.concord.core.token.SigningKey;
 import io.concord.core.token.TokenRecordFormat;
+import io.concord.core.wire.Messages;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -70,13 +71,9 @@ public record SavedTokens(List<SigningKey> keys, List<IssuedToken> tokens) {
      * @throws FormatException if the bytes are not exactly one part, or contain an invalid value
      */
     public static SavedTokens decode(byte[] bytes) {
-        try {
-            var in = new ByteReader(RecordFormat.FORMAT, bytes);
-            var saved = new SavedTokens(in.list(TokenRecordFormat::readKey), in.list(TokenRecordFormat::readToken));
-            in.expectEnd();
-            return saved;
-        } catch (InvalidValueException e) {
-            throw new FormatException("backup has invalid tokens: " + e.getMessage(), e);
-        }
+        return Messages.read(
+                new ByteReader(RecordFormat.FORMAT, bytes),
+                in -> new SavedTokens(in.list(TokenRecordFormat::readKey), in.list(TokenRecordFormat::readToken)),
+                "backup has invalid tokens");
     }
 }

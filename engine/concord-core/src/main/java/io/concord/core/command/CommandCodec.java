@@ -5,10 +5,10 @@ import io.concord.core.format.ByteWriter;
 import io.concord.core.format.Format;
 import io.concord.core.format.FormatException;
 import io.concord.core.format.FormatVersions;
-import io.concord.core.model.InvalidValueException;
 import io.concord.core.model.RequestId;
 import io.concord.core.model.Token;
 import io.concord.core.wire.EntryFormat;
+import io.concord.core.wire.Messages;
 import io.concord.core.wire.TokenFormat;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -102,13 +102,7 @@ public final class CommandCodec {
     public static Command decode(byte[] bytes, int offset, int length, FormatVersions known) {
         var in = new ByteReader(FORMAT, bytes, offset, length);
         int version = in.version(known, Format.COMMAND);
-        try {
-            Command command = readTagged(in, version);
-            in.expectEnd();
-            return command;
-        } catch (InvalidValueException e) {
-            throw new FormatException("command holds an invalid value: " + e.getMessage(), e);
-        }
+        return Messages.read(in, rest -> readTagged(rest, version), "command holds an invalid value");
     }
 
     private static Command readTagged(ByteReader in, int version) {

@@ -5,11 +5,11 @@ import io.concord.core.format.ByteWriter;
 import io.concord.core.format.Format;
 import io.concord.core.format.FormatException;
 import io.concord.core.format.FormatVersions;
-import io.concord.core.model.InvalidValueException;
 import io.concord.core.operation.Invalidation;
 import io.concord.core.operation.Outcome;
 import io.concord.core.operation.Reply;
 import io.concord.core.wire.EntryFormat;
+import io.concord.core.wire.Messages;
 import java.util.Optional;
 
 /**
@@ -77,12 +77,6 @@ public final class ReplyCodec {
     public static Reply decode(byte[] bytes, FormatVersions known) {
         var in = new ByteReader(FORMAT, bytes);
         in.version(known, Format.REPLY);
-        try {
-            var reply = readAfter(OutcomeFormat.read(in), in);
-            in.expectEnd();
-            return reply;
-        } catch (InvalidValueException e) {
-            throw new FormatException("reply holds an invalid value: " + e.getMessage(), e);
-        }
+        return Messages.read(in, rest -> readAfter(OutcomeFormat.read(rest), rest), "reply holds an invalid value");
     }
 }

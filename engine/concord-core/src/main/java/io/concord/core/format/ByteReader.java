@@ -1,9 +1,9 @@
 package io.concord.core.format;
 
 import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -108,14 +108,8 @@ public final class ByteReader {
             return text;
         }
         // Either the text itself has this character, or the bytes are not UTF-8. Only a strict decoder can tell.
-        try {
-            return StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(source.array(), begin, length))
-                    .toString();
-        } catch (CharacterCodingException e) {
-            throw new FormatException(format + " has a string that is not UTF-8", e);
-        }
+        return Utf8.decode(Arrays.copyOfRange(source.array(), begin, begin + length))
+                .orElseThrow(() -> new FormatException(format + " has a string that is not UTF-8"));
     }
 
     /** Reads an i32 length and that many bytes. Returns a read-only view of the source; copy it to keep it. */
@@ -125,10 +119,7 @@ public final class ByteReader {
 
     /** Like {@link #bytes}, but returns a copy. */
     public byte[] byteArray() {
-        var bytes = bytes();
-        var copy = new byte[bytes.remaining()];
-        bytes.get(copy);
-        return copy;
+        return Buffers.remaining(bytes());
     }
 
     /** Reads all bytes that are left. Returns a read-only view of the source; copy it to keep it. */

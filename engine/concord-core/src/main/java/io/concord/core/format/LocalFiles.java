@@ -37,6 +37,13 @@ public final class LocalFiles {
         }
     }
 
+    /** Creates a directory and its parents, unless it exists. Before JDK 17.0.14, {@code Files} refuses a symbolic link to a directory. */
+    public static void createDirectories(Path directory) throws IOException {
+        if (!Files.isDirectory(directory)) {
+            Files.createDirectories(directory);
+        }
+    }
+
     /** Creates an empty private file with a random name. */
     public static Path createPrivateFile(Path directory, String prefix, String suffix) throws IOException {
         return isPosix(directory)

@@ -1,5 +1,6 @@
 package io.concord.core.model;
 
+import io.concord.core.format.Buffers;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
@@ -31,9 +32,7 @@ public final class Value {
             throw new InvalidValueException(
                     "value has " + source.remaining() + " bytes; the limit is " + Limits.VALUE_BYTES_CEILING);
         }
-        var copy = new byte[source.remaining()];
-        source.duplicate().get(copy);
-        return new Value(copy, contentType);
+        return new Value(Buffers.remaining(source), contentType);
     }
 
     public String contentType() {

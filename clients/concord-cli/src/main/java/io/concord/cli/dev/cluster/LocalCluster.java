@@ -1,5 +1,6 @@
 package io.concord.cli.dev.cluster;
 
+import io.concord.cli.console.AtExit;
 import io.concord.cli.dev.keys.TokenMinter;
 import io.concord.cli.dev.layout.ClusterLayout;
 import io.concord.cli.dev.layout.NodeFiles;
@@ -172,14 +173,14 @@ public final class LocalCluster implements AutoCloseable {
     public void release() {
         processes.close();
         processes.forgetAll();
-        removeHook();
+        AtExit.remove(closeAtExit);
     }
 
     /** Stops every node that still runs. No node can be started afterwards. */
     @Override
     public void close() {
         stopEverything();
-        removeHook();
+        AtExit.remove(closeAtExit);
     }
 
     private void await(List<NodeLayout> nodes, Duration timeout, Consumer<List<NodeProgress>> progress) {
@@ -207,14 +208,6 @@ public final class LocalCluster implements AutoCloseable {
         if (processes.forget(nodeId)) {
             layout.recordFounders();
             ProcessRecord.delete(files(nodeId).process());
-        }
-    }
-
-    private void removeHook() {
-        try {
-            Runtime.getRuntime().removeShutdownHook(closeAtExit);
-        } catch (IllegalStateException alreadyRunning) {
-            // The JVM is ending, and the hook already stops the nodes.
         }
     }
 }

@@ -93,7 +93,8 @@ public final class PemAuthority {
         }
     }
 
-    private static String block(String label, byte[] content) {
+    /** Returns a key or a certificate in the format PEM (RFC 7468). */
+    static String block(String label, byte[] content) {
         var lines = Base64.getMimeEncoder(LINE_LENGTH, new byte[] {'\n'}).encodeToString(content);
         return "-----BEGIN " + label + "-----\n" + lines + "\n-----END " + label + "-----\n";
     }

@@ -1,6 +1,7 @@
 package io.concord.cli.dev.keys;
 
 import io.concord.cli.console.CommandFailure;
+import io.concord.core.format.LocalFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -22,10 +23,7 @@ public final class PrivateFiles {
     /** Creates the directory and its parents. Restricts the directory to its owner, also if it already exists. */
     public static void createDirectories(Path directory) {
         try {
-            // Before JDK 17.0.14, createDirectories refuses a symbolic link to a directory.
-            if (!Files.isDirectory(directory)) {
-                Files.createDirectories(directory);
-            }
+            LocalFiles.createDirectories(directory);
             Files.setPosixFilePermissions(directory, DIRECTORY);
         } catch (IOException e) {
             throw notWritable(directory, e);

@@ -4,7 +4,6 @@ import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.jwk.RSAKey;
 import io.concord.cli.console.CommandFailure;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -61,8 +60,8 @@ public final class SigningKey {
     /** Writes both keys as PEM files that only their owner can read. */
     public void save(Path directory) {
         PrivateFiles.createDirectories(directory);
-        PrivateFiles.write(directory.resolve(PRIVATE_FILE), pem("PRIVATE KEY", privateKey.getEncoded()));
-        PrivateFiles.write(directory.resolve(PUBLIC_FILE), pem("PUBLIC KEY", publicKey.getEncoded()));
+        PrivateFiles.write(directory.resolve(PRIVATE_FILE), PemAuthority.block("PRIVATE KEY", privateKey.getEncoded()));
+        PrivateFiles.write(directory.resolve(PUBLIC_FILE), PemAuthority.block("PUBLIC KEY", publicKey.getEncoded()));
     }
 
     /** Returns the key that verifies tokens. */
@@ -97,11 +96,5 @@ public final class SigningKey {
                             + " tokens signed with the old one are then refused",
                     e);
         }
-    }
-
-    private static String pem(String label, byte[] encoded) {
-        String body = Base64.getMimeEncoder(64, "\n".getBytes(StandardCharsets.US_ASCII))
-                .encodeToString(encoded);
-        return "-----BEGIN " + label + "-----\n" + body + "\n-----END " + label + "-----\n";
     }
 }

@@ -5,6 +5,7 @@ import io.concord.core.format.ByteWriter;
 import io.concord.core.format.FormatException;
 import io.concord.core.model.InvalidValueException;
 import io.concord.core.operation.Reply;
+import io.concord.core.wire.Messages;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -102,13 +103,7 @@ public final class BatchCodec {
         if (found != kind && found != kind + STAMPED) {
             throw FormatException.unknownTag(format, found);
         }
-        try {
-            T read = body.apply(in, found != kind);
-            in.expectEnd();
-            return read;
-        } catch (InvalidValueException e) {
-            throw new FormatException(format + " holds an invalid value: " + e.getMessage(), e);
-        }
+        return Messages.read(in, rest -> body.apply(rest, found != kind), format + " holds an invalid value");
     }
 
     /** Reads the operations of a batch, or their replies. */

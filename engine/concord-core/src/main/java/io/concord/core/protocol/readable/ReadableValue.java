@@ -1,5 +1,6 @@
 package io.concord.core.protocol.readable;
 
+import io.concord.core.format.Buffers;
 import io.concord.core.format.Utf8;
 import io.concord.core.model.Value;
 import io.concord.core.protocol.JsonParser;
@@ -38,7 +39,7 @@ public final class ReadableValue {
             if (content.isTagged()) {
                 return tagged(bytes);
             }
-            return Utf8.decode(rest(bytes))
+            return Utf8.decode(Buffers.remaining(bytes))
                     .filter(text -> text.indexOf(0) < 0)
                     .map(ReadableValue::ofText)
                     .orElseGet(() -> ofBytes(bytes));
@@ -69,7 +70,8 @@ public final class ReadableValue {
             type = prefix(bytes);
         }
         boolean isTagged = type.equals(TAGGED);
-        return new Content(isTagged && bytes.get(bytes.position()) == '%' ? expanded(rest(bytes)) : bytes, isTagged);
+        return new Content(
+                isTagged && bytes.get(bytes.position()) == '%' ? expanded(Buffers.remaining(bytes)) : bytes, isTagged);
     }
 
     /** Shows a few bytes in hexadecimal, and many by their number. */
@@ -77,9 +79,8 @@ public final class ReadableValue {
         if (bytes.remaining() > SHOWN_BYTES_MAX) {
             return Structure.literal(BYTES, "(" + bytes.remaining() + " bytes)");
         }
-        var all = new byte[bytes.remaining()];
-        bytes.get(all);
-        return Structure.literal(BYTES, "0x" + HexFormat.of().formatHex(all));
+
+        return Structure.literal(BYTES, "0x" + HexFormat.of().formatHex(Buffers.remaining(bytes)));
     }
 
     /** Returns the members of JSON, and any other text as it is. */
@@ -99,8 +100,9 @@ public final class ReadableValue {
             case 'j', 'v' -> SerialReader.read(bytes);
             case 'x' -> ofBytes(bytes);
             case 'w' -> Structure.string(bytes.asCharBuffer().toString());
-            case 's' -> ofText(new String(rest(bytes), StandardCharsets.UTF_8));
-            default -> KeyParser.simple(tag, Utf8.decode(rest(bytes)).orElseThrow());
+            case 's' -> ofText(new String(Buffers.remaining(bytes), StandardCharsets.UTF_8));
+            default ->
+                KeyParser.simple(tag, Utf8.decode(Buffers.remaining(bytes)).orElseThrow());
         };
     }
 
@@ -117,12 +119,6 @@ public final class ReadableValue {
         return StandardCharsets.UTF_8
                 .decode(SerialReader.take(bytes, bytes.getInt()))
                 .toString();
-    }
-
-    private static byte[] rest(ByteBuffer bytes) {
-        var rest = new byte[bytes.remaining()];
-        bytes.duplicate().get(rest);
-        return rest;
     }
 
     private static final class JsonStructure extends JsonParser<Structure> {

@@ -3,10 +3,10 @@ package io.concord.core.protocol.watch;
 import io.concord.core.format.ByteReader;
 import io.concord.core.format.ByteWriter;
 import io.concord.core.format.FormatException;
-import io.concord.core.model.InvalidValueException;
 import io.concord.core.model.Key;
 import io.concord.core.model.Limits;
 import io.concord.core.wire.EntryFormat;
+import io.concord.core.wire.Messages;
 
 /**
  * The binary format of a watch. Numbers are big-endian; a string is a u16 length and UTF-8. Version 1 begins with a u8 1. Frames
@@ -58,13 +58,7 @@ final class FrameFormat {
      */
     static WatchFrame read(byte[] bytes) {
         var in = new ByteReader(NAME, bytes);
-        try {
-            var frame = read(in);
-            in.expectEnd();
-            return frame;
-        } catch (InvalidValueException e) {
-            throw new FormatException(NAME + " holds an invalid value: " + e.getMessage(), e);
-        }
+        return Messages.read(in, FrameFormat::read, NAME + " holds an invalid value");
     }
 
     private static WatchFrame read(ByteReader in) {

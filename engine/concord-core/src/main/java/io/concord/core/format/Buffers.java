@@ -1,0 +1,15 @@
+package io.concord.core.format;
+
+import java.nio.ByteBuffer;
+
+/** Copies the content of buffers. */
+public final class Buffers {
+    private Buffers() {}
+
+    /** Returns the bytes between the position and the limit. The position stays. */
+    public static byte[] remaining(ByteBuffer buffer) {
+        var bytes = new byte[buffer.remaining()];
+        buffer.get(buffer.position(), bytes);
+        return bytes;
+    }
+}
