@@ -3,6 +3,7 @@ package io.concord.spring;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CachedResults;
 import io.concord.spi.Failures;
+import io.concord.spi.Futures;
 import io.concord.spring.internal.transaction.DatabaseWork;
 import io.concord.spring.internal.transaction.ObservedWait;
 import java.util.concurrent.CompletableFuture;
@@ -70,13 +71,7 @@ class AsynchronousCall extends MethodCall {
     /** Returns a future with the same result, whose dependents run with this current call. Failures are unwrapped. */
     static <T> CompletableFuture<T> completingWithin(@Nullable MethodCall call, CompletionStage<T> stage) {
         var future = new CompletableFuture<T>();
-        stage.whenComplete((value, failure) -> within(call, () -> {
-            if (failure == null) {
-                future.complete(value);
-            } else {
-                future.completeExceptionally(Failures.cause(failure));
-            }
-        }));
+        stage.whenComplete((value, failure) -> within(call, () -> Futures.completeUnwrapped(future, value, failure)));
         return future;
     }
 

@@ -11,6 +11,7 @@ import io.concord.cache.backend.Stages;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CacheTransaction.Outcome;
 import io.concord.jcache.api.ResultPolicy;
+import io.concord.spi.Futures;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -524,8 +525,8 @@ public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches 
                 var clear = clearInsteadOf(own.get(0));
                 clear.isAwaited = unsent.stream().anyMatch(change -> change.isAwaited);
                 own.forEach(change -> changes.remove(new Target(change.cache, change.scope)));
-                unsent.forEach(change ->
-                        clear.first.whenComplete((found, failure) -> Stages.complete(change.first, false, failure)));
+                unsent.forEach(change -> clear.first.whenComplete(
+                        (found, failure) -> Futures.completeUnwrapped(change.first, false, failure)));
                 add(clear);
             }
         }

@@ -6,6 +6,7 @@ import io.concord.cache.backend.Scope;
 import io.concord.cache.backend.Stages;
 import io.concord.jcache.api.Outage;
 import io.concord.spi.Failures;
+import io.concord.spi.Futures;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -92,7 +93,7 @@ final class Delivery {
         start(() -> announce(planned, free).whenComplete((sent, failure) -> {
             noteOutage(planned, failure);
             var unsent = failures.values().stream().filter(Outage::isTemporary).findAny();
-            Stages.complete(done, true, failure != null ? failure : unsent.orElse(null));
+            Futures.completeUnwrapped(done, true, failure != null ? failure : unsent.orElse(null));
         }));
         return done;
     }
@@ -143,7 +144,7 @@ final class Delivery {
             noteOutage(planned, failure);
             for (var change : changes) {
                 change.stampAfter = change.cache.store.stamp();
-                Stages.complete(change.first, false, failure);
+                Futures.completeUnwrapped(change.first, false, failure);
             }
         });
     }
@@ -201,11 +202,11 @@ final class Delivery {
                     : change.cache.evict(change.scope, write);
             end.whenComplete((result, failure) -> {
                 change.stampAfter = change.cache.store.stamp();
-                Stages.complete(change.first, result, failure);
+                Futures.completeUnwrapped(change.first, Boolean.TRUE.equals(result), failure);
             });
             ends.put(change, end);
         }
-        Stages.of(evictions).whenComplete((done, failure) -> Stages.complete(evicted, true, failure));
+        Stages.of(evictions).whenComplete((done, failure) -> Futures.completeUnwrapped(evicted, true, failure));
         return ends;
     }
 

@@ -4,6 +4,7 @@ import io.concord.cache.backend.Backend;
 import io.concord.cache.backend.Scope;
 import io.concord.cache.backend.Stages;
 import io.concord.jcache.api.Outage;
+import io.concord.spi.Futures;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -164,7 +165,7 @@ public final class EvictionRetries {
             }
             sending = sent;
         }
-        sendRest(false).whenComplete((done, failure) -> Stages.complete(sent, true, failure));
+        sendRest(false).whenComplete((done, failure) -> Futures.completeUnwrapped(sent, true, failure));
         return sent;
     }
 

@@ -1,11 +1,11 @@
 package io.concord.jcache;
 
+import io.concord.transport.runtime.Pools;
 import io.concord.transport.runtime.Timer;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
@@ -19,19 +19,16 @@ record ManagerThreads(Executor steps, Executor loads, Timer timer, Runnable shut
     private static final int LOAD_THREADS = 4;
     private static final int STEPS_WAITING_MAX = 65_536;
     private static final int LOADS_WAITING_MAX = 1_024;
-    private static final long IDLE_SECONDS = 10;
 
     /** @param loader the application's class loader, which becomes the context class loader; null for the system's */
     static ManagerThreads of(@Nullable ClassLoader loader) {
-        var steps = pool("concord-step-", STEP_THREADS, STEPS_WAITING_MAX, loader);
-        var loads = pool("concord-load-", LOAD_THREADS, LOADS_WAITING_MAX, loader);
-        // Justification of the handler: timeouts after close can be dropped, because closing the connection fails all
-        // waiting
-        // operations.
-        var alarms = new ScheduledThreadPoolExecutor(1, named("concord-alarm-", loader), (task, pool) -> {});
-        alarms.setRemoveOnCancelPolicy(true);
-        alarms.setKeepAliveTime(IDLE_SECONDS, TimeUnit.SECONDS);
-        alarms.allowCoreThreadTimeOut(true);
+        var steps =
+                Pools.of(STEP_THREADS, new LinkedBlockingQueue<>(STEPS_WAITING_MAX), named("concord-step-", loader));
+        var loads =
+                Pools.of(LOAD_THREADS, new LinkedBlockingQueue<>(LOADS_WAITING_MAX), named("concord-load-", loader));
+        var alarms = Pools.timer(named("concord-alarm-", loader));
+        // Timeouts after close can be dropped, because closing the connection fails all waiting operations.
+        alarms.setRejectedExecutionHandler((task, pool) -> {});
         return new ManagerThreads(steps, loads, timer(alarms), () -> {
             steps.shutdown();
             loads.shutdown();
@@ -44,18 +41,6 @@ record ManagerThreads(Executor steps, Executor loads, Timer timer, Runnable shut
             var scheduled = alarms.schedule(task, nanos, TimeUnit.NANOSECONDS);
             return () -> scheduled.cancel(false);
         };
-    }
-
-    private static ThreadPoolExecutor pool(String name, int threads, int waitingMax, @Nullable ClassLoader loader) {
-        var pool = new ThreadPoolExecutor(
-                threads,
-                threads,
-                IDLE_SECONDS,
-                TimeUnit.SECONDS,
-                new LinkedBlockingQueue<>(waitingMax),
-                named(name, loader));
-        pool.allowCoreThreadTimeOut(true);
-        return pool;
     }
 
     private static ThreadFactory named(String name, @Nullable ClassLoader loader) {

@@ -37,7 +37,7 @@ final class Attempts {
     }
 
     long clusterTimeMillis() {
-        return time.now(now());
+        return time.now(environment.now());
     }
 
     /**
@@ -58,7 +58,7 @@ final class Attempts {
                 return null;
             }
         }
-        long stamp = time.now(now());
+        long stamp = time.now(environment.now());
         batch.operations().forEach(pending -> pending.begin(stamp));
         endpoint.began(batch.isInBackground());
         return batch;
@@ -146,7 +146,7 @@ final class Attempts {
             failover.note(endpoint, new Answer.NotServed(reason, true));
             return each(batch, pending -> new Verdict.Again(reason, true, false));
         }
-        time.learn(replied.response().timeMillis(), now());
+        time.learn(replied.response().timeMillis(), environment.now());
         learnStamp(replied.response(), batch.generation());
         var verdicts = new ArrayList<Verdict>(replies.size());
         var troubles = new ArrayList<String>();
@@ -166,7 +166,7 @@ final class Attempts {
             return verdicts;
         }
         if (!troubles.isEmpty()) {
-            endpoint.noted(troubles.get(0), now());
+            endpoint.noted(troubles.get(0), environment.now());
         }
         failover.note(endpoint, replied);
         return verdicts;
@@ -207,9 +207,5 @@ final class Attempts {
 
     private static List<Verdict> each(Batch batch, Function<PendingOperation, Verdict> judge) {
         return batch.operations().stream().map(judge).toList();
-    }
-
-    private long now() {
-        return environment.nanoTime().getAsLong();
     }
 }

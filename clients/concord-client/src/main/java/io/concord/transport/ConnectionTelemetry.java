@@ -3,6 +3,7 @@ package io.concord.transport;
 import io.concord.core.model.Namespace;
 import io.concord.core.operation.Reply;
 import io.concord.spi.Failures;
+import io.concord.spi.Futures;
 import io.concord.telemetry.ClusterListener;
 import io.concord.telemetry.ClusterStatus;
 import io.concord.telemetry.OperationEvent;
@@ -135,24 +136,20 @@ final class ConnectionTelemetry implements Telemetry, AutoCloseable {
     /** The caller gets a second future. On the first one, its own actions could run first, and would count as duration. */
     private <T> CompletableFuture<T> timed(
             @Nullable Kind kind, Optional<String> namespace, Supplier<CompletableFuture<T>> operation) {
-        long begin = environment.nanoTime().getAsLong();
+        long begin = environment.now();
         var running = operation.get();
         if (kind == null) {
             return running;
         }
         var reported = new CompletableFuture<T>();
         running.whenComplete((result, failure) -> {
-            var duration = Duration.ofNanos(environment.nanoTime().getAsLong() - begin);
+            var duration = Duration.ofNanos(environment.now() - begin);
             var event = new OperationEvent(kind, namespace, duration, outcomeOf(failure));
             // A notice that ends with false is repeated as a write, which has its own event.
             if (!Objects.equals(result, false)) {
                 listeners.forEach(listener -> listener.accept(event));
             }
-            if (failure == null) {
-                reported.complete(result);
-            } else {
-                reported.completeExceptionally(failure);
-            }
+            Futures.complete(reported, result, failure);
         });
         reported.whenComplete((result, failure) -> {
             if (reported.isCancelled()) {

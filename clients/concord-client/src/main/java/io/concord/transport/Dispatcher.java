@@ -77,7 +77,7 @@ final class Dispatcher implements AutoCloseable {
                 var refusal = closed
                         ? Optional.of(
                                 Failure.unavailable(pending.describe() + " was not sent: the connection is closed"))
-                        : queue.add(pending, now());
+                        : queue.add(pending, environment.now());
                 refusal.ifPresent(failure -> refusals.put(pending, failure));
                 sendsNow |= refusal.isEmpty() && added(pending);
             }
@@ -98,7 +98,7 @@ final class Dispatcher implements AutoCloseable {
     /** Sends requests to this endpoint from now on, unless it is paused. */
     void prefer(Endpoint endpoint) {
         synchronized (lock) {
-            endpoints.prefer(endpoint, now());
+            endpoints.prefer(endpoint, environment.now());
         }
     }
 
@@ -107,7 +107,7 @@ final class Dispatcher implements AutoCloseable {
         synchronized (lock) {
             endpoint.served();
             if (endpoints.current().isFailing()) {
-                endpoints.prefer(endpoint, now());
+                endpoints.prefer(endpoint, environment.now());
             }
         }
         environment.worker().execute(this::sendReady);
@@ -163,7 +163,11 @@ final class Dispatcher implements AutoCloseable {
         if (queue.isIdle()) {
             return true;
         }
-        if (!workerStarted && endpoints.usable(now()).filter(endpoints::hasRoom).isPresent()) {
+        if (!workerStarted
+                && endpoints
+                        .usable(environment.now())
+                        .filter(endpoints::hasRoom)
+                        .isPresent()) {
             workerStarted = true;
             environment.worker().execute(this::sendReady);
         }
@@ -183,7 +187,7 @@ final class Dispatcher implements AutoCloseable {
             if (closed || !queue.hasReady()) {
                 return null;
             }
-            var endpoint = endpoints.usable(now());
+            var endpoint = endpoints.usable(environment.now());
             if (endpoint.isEmpty()) {
                 awaitEndpoint();
                 return null;
@@ -194,7 +198,7 @@ final class Dispatcher implements AutoCloseable {
     }
 
     private void send(Batch batch) {
-        long sentNanos = now();
+        long sentNanos = environment.now();
         batch.addressTo(exchange.cluster().current());
         tokens.current()
                 .thenCompose(token -> exchange.post(
@@ -203,10 +207,10 @@ final class Dispatcher implements AutoCloseable {
                         batch.post(
                                 token,
                                 attempts.wantsStamp(),
-                                now(),
+                                environment.now(),
                                 settings.timeout().toNanos())))
                 .exceptionally(Reasons::notSent)
-                .thenAccept(answer -> answered(batch, answer, now() - sentNanos));
+                .thenAccept(answer -> answered(batch, answer, environment.now() - sentNanos));
     }
 
     private void answered(Batch batch, Answer answer, long roundTripNanos) {
@@ -275,7 +279,7 @@ final class Dispatcher implements AutoCloseable {
     private void awaitEndpoint() {
         if (!awaitsEndpoint) {
             awaitsEndpoint = true;
-            later(Math.max(1, endpoints.restNanos(now())), () -> {
+            later(Math.max(1, endpoints.restNanos(environment.now())), () -> {
                 awaitsEndpoint = false;
                 return true;
             });
@@ -313,15 +317,16 @@ final class Dispatcher implements AutoCloseable {
     /** The timer first fires when the fresh attempt is due. */
     private Alarm alarmFor(long deadlineNanos) {
         long attempt = deadlineNanos - (timeouts == null ? 0 : timeouts.attemptNanos());
-        long due = attempt - now() > 0 ? attempt : deadlineNanos;
-        return new Alarm(deadlineNanos, environment.timer().after(Math.max(1, due - now()), () -> onAlarm(due)));
+        long due = attempt - environment.now() > 0 ? attempt : deadlineNanos;
+        return new Alarm(
+                deadlineNanos, environment.timer().after(Math.max(1, due - environment.now()), () -> onAlarm(due)));
     }
 
     private void onAlarm(long dueNanos) {
         Optional<Long> next;
         List<PendingOperation> due;
         synchronized (lock) {
-            long now = now();
+            long now = environment.now();
             if (timeouts != null) {
                 timeouts.noteTimer(dueNanos);
                 restartTimeouts(timeouts, now);
@@ -332,7 +337,7 @@ final class Dispatcher implements AutoCloseable {
             next = queue.nextDeadlineNanos();
         }
         complete(due);
-        if (timeouts != null && next.isPresent() && next.get() - now() <= timeouts.attemptNanos()) {
+        if (timeouts != null && next.isPresent() && next.get() - environment.now() <= timeouts.attemptNanos()) {
             timeouts.attemptBefore(next.get());
         }
     }
@@ -394,9 +399,5 @@ final class Dispatcher implements AutoCloseable {
         } catch (RejectedExecutionException | OutOfMemoryError e) {
             all.run();
         }
-    }
-
-    private long now() {
-        return environment.nanoTime().getAsLong();
     }
 }

@@ -29,7 +29,7 @@ final class FillBuffer {
     FillBuffer(TransportEnvironment environment, Consumer<PendingOperation[]> dispatcher) {
         this.environment = environment;
         this.dispatcher = dispatcher;
-        this.sentNanos = environment.nanoTime().getAsLong() - DELAY_NANOS_MAX;
+        this.sentNanos = environment.now() - DELAY_NANOS_MAX;
     }
 
     /** Buffers only background fills. The buffer is flushed before each write, and before a read of a buffered key. */
@@ -55,7 +55,7 @@ final class FillBuffer {
     private synchronized List<PendingOperation> withFill(PendingOperation fill) {
         fills.add(fill);
         isEmpty = false;
-        long leftNanos = sentNanos + DELAY_NANOS_MAX - environment.nanoTime().getAsLong();
+        long leftNanos = sentNanos + DELAY_NANOS_MAX - environment.now();
         if (closed || fills.size() >= FILLS_MAX || leftNanos <= 0) {
             return take();
         }
@@ -87,7 +87,7 @@ final class FillBuffer {
             fills.clear();
             isEmpty = true;
             cancelTimer.run();
-            sentNanos = environment.nanoTime().getAsLong();
+            sentNanos = environment.now();
         }
         return all;
     }

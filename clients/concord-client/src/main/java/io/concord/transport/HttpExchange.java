@@ -8,6 +8,7 @@ import io.concord.core.protocol.batch.BatchCodec;
 import io.concord.core.protocol.client.EndpointAddress;
 import io.concord.core.protocol.client.TransportFailure;
 import io.concord.settings.TransportSettings;
+import io.concord.spi.Futures;
 import io.concord.transport.http.BoundedBody;
 import io.concord.transport.http.HostNames;
 import io.concord.transport.http.HttpClientExecutor;
@@ -307,13 +308,7 @@ final class HttpExchange implements Exchange, AutoCloseable {
                     answered.whenComplete((response, failure) -> sent.cancel(true));
                     return sent;
                 })
-                .whenComplete((response, failure) -> {
-                    if (failure == null) {
-                        answered.complete(response);
-                    } else {
-                        answered.completeExceptionally(failure);
-                    }
-                });
+                .whenComplete((response, failure) -> Futures.complete(answered, response, failure));
         answered.whenComplete((response, failure) -> known.cancel(false));
         return answered;
     }

@@ -50,14 +50,14 @@ final class LeaderSearch {
         this.tokens = tokens;
         this.exchange = exchange;
         this.environment = environment;
-        this.nextNanos = new AtomicLong(environment.nanoTime().getAsLong());
+        this.nextNanos = new AtomicLong(environment.now());
         this.splitCheck =
                 new SplitCheck(new StatusRequests(endpoints, dispatcher::current, tokens, exchange), nextNanos.get());
     }
 
     /** Starts a search if one is due. To be called with every operation; mostly just reads a clock. */
     void onOperation() {
-        long now = environment.nanoTime().getAsLong();
+        long now = environment.now();
         long next = nextNanos.get();
         if (endpoints.size() > 1 && now - next >= 0 && nextNanos.compareAndSet(next, now + EACH_NANOS)) {
             environment.worker().execute(this::search);
@@ -71,13 +71,13 @@ final class LeaderSearch {
         if (last == null
                 || last.term() != seenTerm
                 || last.endpoint() != dispatcher.current()
-                || environment.nanoTime().getAsLong() - last.atNanos() >= KNOWN_NANOS) {
+                || environment.now() - last.atNanos() >= KNOWN_NANOS) {
             onOperation();
         }
     }
 
     private void search() {
-        splitCheck.runIfDue(environment.nanoTime().getAsLong());
+        splitCheck.runIfDue(environment.now());
         long askedTerm = term;
         var current = dispatcher.current();
         ask(current).thenAccept(leader -> {
@@ -110,10 +110,7 @@ final class LeaderSearch {
 
     private void prefer(Endpoint current, String leader, long askedTerm) {
         var endpoint = byNode.get(leader);
-        found = new Found(
-                askedTerm,
-                endpoint == null ? current : endpoint,
-                environment.nanoTime().getAsLong());
+        found = new Found(askedTerm, endpoint == null ? current : endpoint, environment.now());
         if (endpoint != null && endpoint != current) {
             LOG.log(
                     Level.DEBUG,

@@ -60,7 +60,7 @@ final class Requests implements AutoCloseable {
     private final class Sending {
         private final Request request;
         private final CompletableFuture<String> answer = new CompletableFuture<>();
-        private final long submittedNanos = now();
+        private final long submittedNanos = environment.now();
         private final long wholeNanos;
 
         // Guarded by this.
@@ -105,12 +105,12 @@ final class Requests implements AutoCloseable {
             }
             Request sent;
             synchronized (this) {
-                sent = attempts == 0 ? request : request.after(Duration.ofNanos(now() - submittedNanos));
+                sent = attempts == 0 ? request : request.after(Duration.ofNanos(environment.now() - submittedNanos));
                 attempts++;
                 asked.add(endpoint.get().uri());
                 underWay = request.isWrite();
             }
-            long left = submittedNanos + wholeNanos - now();
+            long left = submittedNanos + wholeNanos - environment.now();
             long held = Math.max(left - timeoutNanos, 0);
             tokens.current()
                     .thenCompose(token -> sender.send(
@@ -205,9 +205,5 @@ final class Requests implements AutoCloseable {
         private void later(long nanos) {
             environment.timer().after(nanos, () -> environment.callbacks().execute(this::attempt));
         }
-    }
-
-    private long now() {
-        return environment.nanoTime().getAsLong();
     }
 }

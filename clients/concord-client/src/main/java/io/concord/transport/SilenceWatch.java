@@ -63,7 +63,7 @@ final class SilenceWatch {
             lastToken = token;
             large += isLarge ? 1 : 0;
             if (waiting++ == 0) {
-                silentSinceNanos = now();
+                silentSinceNanos = environment.now();
             }
             // The first request of a JVM is slow, and has a new connection anyway.
             if (!isWatching && hasReplied) {
@@ -77,7 +77,7 @@ final class SilenceWatch {
             large -= isLarge ? 1 : 0;
             if (isReply) {
                 hasReplied = true;
-                silentSinceNanos = now();
+                silentSinceNanos = environment.now();
             }
         }
 
@@ -88,7 +88,7 @@ final class SilenceWatch {
                 if (!isWatching) {
                     return;
                 }
-                long leftNanos = large > 0 ? SILENT_NANOS : silentSinceNanos + SILENT_NANOS - now();
+                long leftNanos = large > 0 ? SILENT_NANOS : silentSinceNanos + SILENT_NANOS - environment.now();
                 if (leftNanos > 0) {
                     later(leftNanos, this::watch);
                     return;
@@ -118,10 +118,10 @@ final class SilenceWatch {
 
         /** A member that is slow, or has just resumed, answers in any order. So the old connection gets the same time again. */
         private void afterReplyOnNewConnection(Optional<String> token, Exchange.Post post, Runnable task) {
-            long began = now();
+            long began = environment.now();
             http.postOnNewConnection(endpoint, token, post).thenAccept(answer -> {
                 if (answer instanceof Answer.Replied) {
-                    later(Math.max(HEAD_START_NANOS, now() - began), task);
+                    later(Math.max(HEAD_START_NANOS, environment.now() - began), task);
                 }
             });
         }
@@ -129,9 +129,5 @@ final class SilenceWatch {
 
     private void later(long nanos, Runnable task) {
         environment.timer().after(nanos, () -> environment.callbacks().execute(task));
-    }
-
-    private long now() {
-        return environment.nanoTime().getAsLong();
     }
 }

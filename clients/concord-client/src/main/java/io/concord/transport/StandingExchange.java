@@ -143,7 +143,7 @@ final class StandingExchange implements Exchange, AutoCloseable {
         private volatile @Nullable StandingConnection connection;
         private @Nullable StandingConnection opening;
         private int failures;
-        private long restsUntilNanos = environment.nanoTime().getAsLong();
+        private long restsUntilNanos = environment.now();
 
         Line(URI endpoint) {
             this.endpoint = endpoint;
@@ -237,7 +237,7 @@ final class StandingExchange implements Exchange, AutoCloseable {
                 opening = null;
                 if (hasFailed) {
                     failures++;
-                    restsUntilNanos = environment.nanoTime().getAsLong() + rests.nanos(failures);
+                    restsUntilNanos = environment.now() + rests.nanos(failures);
                 }
             }
         }
@@ -268,7 +268,7 @@ final class StandingExchange implements Exchange, AutoCloseable {
                     || http.isSuspended()
                     || connection != null
                     || opening != null
-                    || environment.nanoTime().getAsLong() - restsUntilNanos < 0) {
+                    || environment.now() - restsUntilNanos < 0) {
                 return Optional.empty();
             }
             opening = new StandingConnection(

@@ -1,10 +1,10 @@
 package io.concord.transport;
 
+import io.concord.transport.runtime.Pools;
 import java.lang.System.Logger.Level;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +15,6 @@ import org.jspecify.annotations.Nullable;
 final class StateListener implements Consumer<ClusterState>, AutoCloseable {
     private static final System.Logger LOG = System.getLogger(StateListener.class.getName());
     private static final int WAITING_MAX = 64;
-    private static final long IDLE_SECONDS = 10;
 
     private final Consumer<ClusterState> listener;
     private final ThreadPoolExecutor thread;
@@ -23,15 +22,8 @@ final class StateListener implements Consumer<ClusterState>, AutoCloseable {
 
     StateListener(Consumer<ClusterState> listener, ThreadFactory threads) {
         this.listener = listener;
-        this.thread = new ThreadPoolExecutor(
-                1,
-                1,
-                IDLE_SECONDS,
-                TimeUnit.SECONDS,
-                new ArrayBlockingQueue<>(WAITING_MAX),
-                threads,
-                new ThreadPoolExecutor.DiscardOldestPolicy());
-        thread.allowCoreThreadTimeOut(true);
+        this.thread = Pools.of(1, new ArrayBlockingQueue<>(WAITING_MAX), threads);
+        thread.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardOldestPolicy());
     }
 
     @Override

@@ -65,7 +65,7 @@ final class UnbatchedRequests {
     /** A member that resumes has a backlog. If all clients gave up early and asked again, it would answer only abandoned requests. */
     private long patienceInOutage() {
         var taken = detour;
-        return taken != null && now() - taken.sinceNanos() > TIMEOUT_NANOS ? 2 * HOLD_NANOS : 0;
+        return taken != null && environment.now() - taken.sinceNanos() > TIMEOUT_NANOS ? 2 * HOLD_NANOS : 0;
     }
 
     /** These requests are retried most often, so they are the first to find the cluster again. */
@@ -78,17 +78,13 @@ final class UnbatchedRequests {
         } else if (!isServed && endpoint == endpoint()) {
             detour = new Detour(
                     dispatcher.failover().usable(endpoint).orElse(endpoint),
-                    taken == null ? now() : taken.sinceNanos());
+                    taken == null ? environment.now() : taken.sinceNanos());
         }
     }
 
     private Endpoint endpoint() {
         var taken = detour;
         return taken != null ? taken.endpoint() : dispatcher.current();
-    }
-
-    private long now() {
-        return environment.nanoTime().getAsLong();
     }
 
     private Outcome outcome(Answer answer, Optional<String> token) {

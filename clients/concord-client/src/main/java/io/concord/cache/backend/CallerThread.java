@@ -3,7 +3,7 @@ package io.concord.cache.backend;
 import io.concord.jcache.api.ConcordCacheException;
 import io.concord.jcache.api.IndeterminateException;
 import io.concord.jcache.api.UnavailableException;
-import java.util.concurrent.CompletionException;
+import io.concord.spi.Failures;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
@@ -127,14 +127,7 @@ public final class CallerThread implements Caller {
         try {
             return done.get();
         } catch (ExecutionException e) {
-            throw thrown(e.getCause() == null ? e : e.getCause());
+            throw Failures.unchecked(e.getCause() == null ? e : e.getCause());
         }
-    }
-
-    private static RuntimeException thrown(Throwable failure) {
-        if (failure instanceof Error error) {
-            throw error;
-        }
-        return failure instanceof RuntimeException known ? known : new CompletionException(failure);
     }
 }

@@ -8,7 +8,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /** Helpers for operations that fail at once or later. */
 public final class Stages {
@@ -40,15 +39,5 @@ public final class Stages {
             }
         }
         return open.isEmpty() ? DONE : CompletableFuture.allOf(open.toArray(CompletableFuture<?>[]::new));
-    }
-
-    /** Gives a future the end of another stage. */
-    public static void complete(
-            CompletableFuture<Boolean> future, @Nullable Boolean result, @Nullable Throwable failure) {
-        if (failure == null) {
-            future.complete(Boolean.TRUE.equals(result));
-        } else {
-            future.completeExceptionally(Failures.cause(failure));
-        }
     }
 }

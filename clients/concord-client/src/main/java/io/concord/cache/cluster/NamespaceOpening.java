@@ -5,6 +5,7 @@ import io.concord.core.model.Namespace;
 import io.concord.core.protocol.ErrorCode;
 import io.concord.jcache.api.RefusedException;
 import io.concord.spi.Failures;
+import io.concord.spi.Futures;
 import io.concord.transport.StoreConnection;
 import java.util.ArrayDeque;
 import java.util.Objects;
@@ -182,7 +183,7 @@ public final class NamespaceOpening implements AutoCloseable {
                 }
             }
             if (next == null) {
-                settle(ended.done, failure);
+                Futures.complete(ended.done, null, failure);
                 return;
             }
             next.accept(failure);
@@ -232,24 +233,16 @@ public final class NamespaceOpening implements AutoCloseable {
         synchronized (this) {
             var begun = begin();
             if (!attempt.over) {
-                attempt.waiting.add(failure -> settle(turn, failure));
+                attempt.waiting.add(failure -> Futures.complete(turn, null, failure));
                 return answer;
             }
             if (!open) {
-                begun.whenComplete((ready, failure) -> settle(turn, failure));
+                begun.whenComplete((ready, failure) -> Futures.complete(turn, null, failure));
                 return answer;
             }
         }
         turn.complete(null);
         return answer;
-    }
-
-    private static void settle(CompletableFuture<Void> stage, @Nullable Throwable failure) {
-        if (failure == null) {
-            stage.complete(null);
-        } else {
-            stage.completeExceptionally(failure);
-        }
     }
 
     private RuntimeException explained(Throwable thrown) {

@@ -1,5 +1,6 @@
 package io.concord.cache.cluster;
 
+import io.concord.spi.Futures;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -80,11 +81,7 @@ public final class Pipeline<T, R> {
             }
             cause = failure;
         }
-        if (cause == null) {
-            all.complete(results);
-        } else {
-            all.completeExceptionally(cause);
-        }
+        Futures.complete(all, results, cause);
     }
 
     private void ended(@Nullable R result, @Nullable Throwable thrown) {

@@ -141,11 +141,6 @@ final class CoherentNearCache extends LocalCopies {
     }
 
     @Override
-    public boolean isBounded() {
-        return false;
-    }
-
-    @Override
     public void invalidate(Key key) {
         giveBack(entries.copy(key));
         validated.invalidate(key);

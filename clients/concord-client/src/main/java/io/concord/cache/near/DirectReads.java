@@ -18,11 +18,6 @@ record DirectReads(ClusterReader reader) implements NearCache {
     }
 
     @Override
-    public boolean isBounded() {
-        return false;
-    }
-
-    @Override
     public void invalidate(Key key) {
         // Nothing is kept.
     }

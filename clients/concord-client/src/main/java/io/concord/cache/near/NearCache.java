@@ -31,7 +31,9 @@ public interface NearCache extends AutoCloseable, NearCacheStatistics {
     CompletionStage<Found> read(Key key, Handling handling);
 
     /** Returns whether a read may return an entry that has changed since. */
-    boolean isBounded();
+    default boolean isBounded() {
+        return false;
+    }
 
     /** Returns whether the leader may answer reads under its lease. See {@link Handling#trustsClocks}. */
     default boolean trustsClocks() {

@@ -6,6 +6,7 @@ import io.concord.client.ConcordException;
 import io.concord.client.Entry;
 import io.concord.core.format.Utf8;
 import io.concord.spi.Suspendable;
+import io.concord.transport.runtime.ClientThreads;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -40,7 +41,8 @@ public final class StoredConfig implements AutoCloseable, Suspendable {
     private final String prefix;
     private final Optional<SavedCopy> copy;
     private final List<ConfigListener> listeners = new CopyOnWriteArrayList<>();
-    private final ScheduledExecutorService checks = Executors.newSingleThreadScheduledExecutor(StoredConfig::thread);
+    private final ScheduledExecutorService checks =
+            Executors.newSingleThreadScheduledExecutor(task -> ClientThreads.daemon("concord-config", task));
     private volatile Map<String, ConfigEntry> entries = Map.of();
     /** The revisions of the present entries that are not text, by name. */
     private volatile Map<String, Long> ignored = Map.of();
@@ -235,13 +237,5 @@ public final class StoredConfig implements AutoCloseable, Suspendable {
                 LOG.log(Level.WARNING, "a listener of the configuration below '" + prefix + "' has failed", e);
             }
         }
-    }
-
-    private static Thread thread(Runnable task) {
-        var thread = new Thread(null, task, "concord-config", 0, false);
-        thread.setDaemon(true);
-        // Otherwise the thread would inherit the application's class loader and keep it from being garbage-collected.
-        thread.setContextClassLoader(StoredConfig.class.getClassLoader());
-        return thread;
     }
 }

@@ -1,5 +1,6 @@
 package io.concord.jcache.event;
 
+import io.concord.spi.Futures;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -39,11 +40,7 @@ final class Deliveries {
 
     private record Waiter(long revision, CompletableFuture<Void> done) {
         void complete(@Nullable Throwable failure) {
-            if (failure == null) {
-                done.complete(null);
-            } else {
-                done.completeExceptionally(failure);
-            }
+            Futures.complete(done, null, failure);
         }
     }
 

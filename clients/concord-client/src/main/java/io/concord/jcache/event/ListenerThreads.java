@@ -1,6 +1,7 @@
 package io.concord.jcache.event;
 
 import io.concord.core.model.Namespace;
+import io.concord.transport.runtime.Pools;
 import java.lang.System.Logger.Level;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
@@ -8,7 +9,6 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 
 /**
  * One thread for the asynchronous listeners of a cache, and one for the deadlines of the synchronous ones. Each exists only while
@@ -17,7 +17,6 @@ import java.util.concurrent.TimeUnit;
 final class ListenerThreads implements AutoCloseable {
     private static final System.Logger LOGGER = System.getLogger(ListenerThreads.class.getName());
     private static final int COMMITS_MAX = 1024;
-    private static final int IDLE_SECONDS = 10;
 
     private final Namespace namespace;
     private final ThreadPoolExecutor listeners;
@@ -26,18 +25,8 @@ final class ListenerThreads implements AutoCloseable {
 
     ListenerThreads(Namespace namespace) {
         this.namespace = namespace;
-        this.listeners = new ThreadPoolExecutor(
-                1,
-                1,
-                IDLE_SECONDS,
-                TimeUnit.SECONDS,
-                new ArrayBlockingQueue<>(COMMITS_MAX),
-                named("concord-listeners-" + namespace));
-        listeners.allowCoreThreadTimeOut(true);
-        this.timer = new ScheduledThreadPoolExecutor(1, named("concord-listener-deadlines-" + namespace));
-        timer.setKeepAliveTime(IDLE_SECONDS, TimeUnit.SECONDS);
-        timer.allowCoreThreadTimeOut(true);
-        timer.setRemoveOnCancelPolicy(true);
+        this.listeners = Pools.of(1, new ArrayBlockingQueue<>(COMMITS_MAX), named("concord-listeners-" + namespace));
+        this.timer = Pools.timer(named("concord-listener-deadlines-" + namespace));
     }
 
     ScheduledExecutorService timer() {

@@ -23,7 +23,6 @@ public final class ClientThreads implements AutoCloseable {
 
     private static final int WORKERS = 2;
     private static final int CALLBACKS_MAX = 256;
-    private static final long IDLE_SECONDS = 10;
     private static final long EARLY_TASK_MILLIS = 200;
     private static final AtomicInteger CONNECTIONS = new AtomicInteger();
 
@@ -33,34 +32,25 @@ public final class ClientThreads implements AutoCloseable {
     private final ThreadFactory listeners = named("listener");
     private final ThreadPoolExecutor workers;
     private final ThreadPoolExecutor callbacks;
-    private final ThreadPoolExecutor tokens =
-            new ThreadPoolExecutor(0, 1, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), named("token"));
+    private final ThreadPoolExecutor tokens = new ThreadPoolExecutor(
+            0, 1, Pools.IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), named("token"));
     private final ScheduledThreadPoolExecutor timer;
     private final AtomicBoolean hasEarlyTask = new AtomicBoolean();
 
     public ClientThreads() {
         // After close, a task runs on the thread that submits it, and the timer drops its tasks.
-        workers = new ThreadPoolExecutor(
-                WORKERS,
-                WORKERS,
-                IDLE_SECONDS,
-                TimeUnit.SECONDS,
-                new LinkedBlockingQueue<>(),
-                named("worker"),
-                (task, pool) -> task.run());
-        workers.allowCoreThreadTimeOut(true);
+        workers = Pools.of(WORKERS, new LinkedBlockingQueue<>(), named("worker"));
+        workers.setRejectedExecutionHandler((task, pool) -> task.run());
         callbacks = new ThreadPoolExecutor(
                 0,
                 CALLBACKS_MAX,
-                IDLE_SECONDS,
+                Pools.IDLE_SECONDS,
                 TimeUnit.SECONDS,
                 new SynchronousQueue<>(),
                 named("callback"),
                 (task, pool) -> runSurplus(task));
-        timer = new ScheduledThreadPoolExecutor(1, named("timer"), (task, pool) -> {});
-        timer.setRemoveOnCancelPolicy(true);
-        timer.setKeepAliveTime(IDLE_SECONDS, TimeUnit.SECONDS);
-        timer.allowCoreThreadTimeOut(true);
+        timer = Pools.timer(named("timer"));
+        timer.setRejectedExecutionHandler((task, pool) -> {});
     }
 
     /** A callback may run code of the application. If that blocked a reader, no answer could end the wait of the other callbacks. */
@@ -142,13 +132,15 @@ public final class ClientThreads implements AutoCloseable {
 
     private ThreadFactory named(String purpose) {
         var number = new AtomicInteger();
-        return task -> {
-            var thread = new Thread(
-                    null, task, NAME_PREFIX + connection + "-" + purpose + "-" + number.incrementAndGet(), 0, false);
-            thread.setDaemon(true);
-            // Otherwise a thread would inherit the application's class loader and keep it from being garbage-collected.
-            thread.setContextClassLoader(ClientThreads.class.getClassLoader());
-            return thread;
-        };
+        return task -> daemon(NAME_PREFIX + connection + "-" + purpose + "-" + number.incrementAndGet(), task);
+    }
+
+    /** Returns a new daemon thread that inherits nothing from the thread of the application. */
+    public static Thread daemon(String name, Runnable task) {
+        var thread = new Thread(null, task, name, 0, false);
+        thread.setDaemon(true);
+        // Otherwise the thread would inherit the application's class loader and keep it from being garbage-collected.
+        thread.setContextClassLoader(ClientThreads.class.getClassLoader());
+        return thread;
     }
 }

@@ -21,4 +21,9 @@ public record TransportEnvironment(
         DoubleSupplier random,
         Executor worker,
         Executor callbacks,
-        Function<Failure, ? extends RuntimeException> exceptions) {}
+        Function<Failure, ? extends RuntimeException> exceptions) {
+    /** Reads {@link #nanoTime}. */
+    public long now() {
+        return nanoTime.getAsLong();
+    }
+}

@@ -86,9 +86,9 @@ public final class RenewedToken implements TokenSource {
             return token.isPresent();
         }
         isRejected = true;
-        if (failure == null && waiting == null && (rejections == 0 || now() - replaceableNanos >= 0)) {
+        if (failure == null && waiting == null && (rejections == 0 || environment.now() - replaceableNanos >= 0)) {
             rejections++;
-            replaceableNanos = now() + pauseNanos(rejections, REJECTION_PAUSE_NANOS_MAX);
+            replaceableNanos = environment.now() + pauseNanos(rejections, REJECTION_PAUSE_NANOS_MAX);
             askAndWait();
             return true;
         }
@@ -119,7 +119,7 @@ public final class RenewedToken implements TokenSource {
 
     /** A rejection alone does not end a token, because one node may have a wrong clock. */
     private boolean isUsable() {
-        return token.isPresent() && (!isRejected || now() - endNanos < 0);
+        return token.isPresent() && (!isRejected || environment.now() - endNanos < 0);
     }
 
     private void askAndWait() {
@@ -141,7 +141,7 @@ public final class RenewedToken implements TokenSource {
         if (!isAsking && !closed && !isSuspended) {
             isAsking = true;
             cancelNext.run();
-            long askedNanos = now();
+            long askedNanos = environment.now();
             provider.get().whenComplete((issued, problem) -> {
                 if (problem == null) {
                     received(issued, askedNanos);
@@ -210,9 +210,5 @@ public final class RenewedToken implements TokenSource {
     /** Logs on another thread, because a slow handler must not hold the lock. */
     private void log(Level level, String message) {
         environment.callbacks().execute(() -> LOG.log(level, message));
-    }
-
-    private long now() {
-        return environment.nanoTime().getAsLong();
     }
 }

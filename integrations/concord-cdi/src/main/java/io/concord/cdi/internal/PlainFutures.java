@@ -1,6 +1,6 @@
 package io.concord.cdi.internal;
 
-import io.concord.spi.Failures;
+import io.concord.spi.Futures;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -73,13 +73,7 @@ final class PlainFutures {
                 return isCancelled;
             }
         };
-        stage.whenComplete((value, thrown) -> {
-            if (thrown == null) {
-                result.complete(value);
-            } else {
-                result.completeExceptionally(Failures.cause(thrown));
-            }
-        });
+        stage.whenComplete((value, thrown) -> Futures.completeUnwrapped(result, value, thrown));
         return result;
     }
 }

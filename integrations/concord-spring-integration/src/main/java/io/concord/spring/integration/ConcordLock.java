@@ -5,6 +5,7 @@ import io.concord.client.Locks;
 import io.concord.client.RefusedException;
 import io.concord.client.Ttl;
 import io.concord.spi.Failures;
+import io.concord.spi.Futures;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ConcurrentModificationException;
@@ -12,7 +13,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -231,17 +231,7 @@ final class ConcordLock implements DistributedLock {
     }
 
     private static <T> T interruptibly(CompletableFuture<T> answer) throws InterruptedException {
-        try {
-            return answer.get();
-        } catch (InterruptedException e) {
-            if (answer.cancel(true)) {
-                throw e;
-            }
-            // The answer came first.
-            Thread.currentThread().interrupt();
-        } catch (ExecutionException e) {
-            // Thrown below, without the wrapper.
-        }
+        Futures.awaitOrCancel(answer);
         return Failures.join(answer);
     }
 

@@ -1,5 +1,7 @@
 package io.concord.client.internal.call;
 
+import static io.concord.spi.Failures.cause;
+
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -43,7 +45,7 @@ public final class Awaited<T> extends CompletableFuture<T> {
             if (failure == null) {
                 copy.complete(value);
             } else {
-                copy.completeExceptionally(new CompletionException(Waiting.causeOf(failure)));
+                copy.completeExceptionally(new CompletionException(cause(failure)));
             }
         });
         return copy;

@@ -1,5 +1,7 @@
 package io.concord.client.internal.call;
 
+import static io.concord.spi.Failures.cause;
+
 import io.concord.client.IndeterminateException;
 import io.concord.client.Registration;
 import io.concord.client.UnavailableException;
@@ -10,6 +12,7 @@ import io.concord.core.operation.Reply;
 import io.concord.core.protocol.batch.BatchOperation;
 import io.concord.core.protocol.client.Json;
 import io.concord.core.protocol.client.LockInstance;
+import io.concord.spi.Futures;
 import io.concord.transport.HttpStoreConnection;
 import io.concord.transport.Request;
 import java.time.Duration;
@@ -78,8 +81,8 @@ public final class Calls {
     /** Like {@link #ask}, for a route or a parameter that older releases of the server do not know. */
     public CompletableFuture<Json> askNew(Request request) {
         return ask(request)
-                .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
-                        Failures.ofNewRequest(request.subject(), Waiting.causeOf(failure))));
+                .exceptionallyCompose(failure ->
+                        CompletableFuture.failedFuture(Failures.ofNewRequest(request.subject(), cause(failure))));
     }
 
     /** Completes a future on a thread that the application's code may block. */
@@ -118,13 +121,7 @@ public final class Calls {
                                         .orElse(""),
                         null)));
         var begun = new CompletableFuture<Registration>();
-        beginning.whenComplete((ready, failure) -> {
-            if (failure == null) {
-                begun.complete(registration);
-            } else {
-                begun.completeExceptionally(Waiting.causeOf(failure));
-            }
-        });
+        beginning.whenComplete((ready, failure) -> Futures.completeUnwrapped(begun, registration, failure));
         begun.whenComplete((given, failure) -> {
             if (failure != null) {
                 registration.end();

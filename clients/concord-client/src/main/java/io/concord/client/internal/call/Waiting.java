@@ -1,11 +1,15 @@
 package io.concord.client.internal.call;
 
+import static io.concord.spi.Failures.cause;
+import static io.concord.spi.Failures.unchecked;
+
 import io.concord.client.ConcordException;
 import io.concord.client.HeldLock;
 import io.concord.client.IndeterminateException;
 import io.concord.client.RefusedException;
 import io.concord.client.UnavailableException;
 import io.concord.core.protocol.ErrorCode;
+import io.concord.spi.Futures;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
@@ -40,37 +44,16 @@ public final class Waiting {
 
     /** Waits like the methods of {@code java.util.concurrent}: an interrupt clears the flag and cancels the future. */
     public static <T> T interruptibly(CompletableFuture<T> future) throws InterruptedException {
-        try {
-            return future.get();
-        } catch (InterruptedException e) {
-            if (future.cancel(true)) {
-                throw e;
-            }
-            // The answer came first. It may be a lock, which only the caller can release.
-            Thread.currentThread().interrupt();
-            return uninterruptibly(future);
-        } catch (ExecutionException e) {
-            throw thrown(e);
-        }
+        Futures.awaitOrCancel(future);
+        return uninterruptibly(future);
     }
 
     /** Waits even if the thread is interrupted. */
     public static <T> T uninterruptibly(CompletableFuture<T> future) {
-        boolean isInterrupted = false;
         try {
-            while (true) {
-                try {
-                    return future.get();
-                } catch (InterruptedException e) {
-                    isInterrupted = true;
-                }
-            }
-        } catch (ExecutionException e) {
+            return future.join();
+        } catch (CompletionException e) {
             throw thrown(e);
-        } finally {
-            if (isInterrupted) {
-                Thread.currentThread().interrupt();
-            }
         }
     }
 
@@ -105,10 +88,10 @@ public final class Waiting {
                 if (!result.complete(Optional.of(lock))) {
                     lock.closeAsync();
                 }
-            } else if (Failures.isRefusal(causeOf(thrown), ErrorCode.LOCK_HELD)) {
+            } else if (Failures.isRefusal(cause(thrown), ErrorCode.LOCK_HELD)) {
                 result.complete(Optional.empty());
             } else {
-                result.completeExceptionally(causeOf(thrown));
+                result.completeExceptionally(cause(thrown));
             }
         });
         result.afterwards(() -> acquiring.cancel(true));
@@ -125,22 +108,11 @@ public final class Waiting {
         }
     }
 
-    private static RuntimeException thrown(ExecutionException failed) {
-        var cause = causeOf(failed);
-        if (cause instanceof Error error) {
-            throw error;
-        }
+    private static RuntimeException thrown(CompletionException failed) {
+        var cause = cause(failed);
         if (cause instanceof ConcordException failure) {
             failure.fillInStackTrace();
         }
-        return cause instanceof RuntimeException known ? known : new CompletionException(cause);
-    }
-
-    /** Returns the exception that a future has failed with. */
-    public static Throwable causeOf(Throwable failure) {
-        return failure.getCause() != null
-                        && (failure instanceof CompletionException || failure instanceof ExecutionException)
-                ? failure.getCause()
-                : failure;
+        return unchecked(cause);
     }
 }

@@ -1,11 +1,12 @@
 package io.concord.client.internal.history;
 
+import static io.concord.spi.Failures.cause;
+
 import io.concord.client.Codec;
 import io.concord.client.Edit;
 import io.concord.client.IndeterminateException;
 import io.concord.client.UnavailableException;
 import io.concord.client.internal.call.Calls;
-import io.concord.client.internal.call.Waiting;
 import io.concord.core.protocol.QueryParameters;
 import io.concord.transport.Request;
 import java.util.List;
@@ -37,7 +38,7 @@ public record StoredEdit<V>(Calls calls, Codec<V> codec, Request unbound, Reques
     public CompletableFuture<Preview<V>> dryRunAsync() {
         var json = new HistoryJson<>(calls.api(), codec);
         return calls.askNew(request.with(QueryParameters.DRY_RUN, true))
-                .exceptionallyCompose(failure -> CompletableFuture.failedFuture(ofDryRun(Waiting.causeOf(failure))))
+                .exceptionallyCompose(failure -> CompletableFuture.failedFuture(ofDryRun(cause(failure))))
                 .thenApply(answer -> new Preview<>(
                         answer.get("revision").number(),
                         json.differences(answer).toList(),

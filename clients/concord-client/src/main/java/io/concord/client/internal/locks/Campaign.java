@@ -1,5 +1,7 @@
 package io.concord.client.internal.locks;
 
+import static io.concord.spi.Failures.cause;
+
 import io.concord.client.LeaderListener;
 import io.concord.client.Registration;
 import io.concord.client.internal.call.Waiting;
@@ -53,7 +55,7 @@ final class Campaign implements Registration {
             if (failure == null) {
                 lead(next);
             } else {
-                standLater(Waiting.causeOf(failure));
+                standLater(cause(failure));
             }
         });
     }

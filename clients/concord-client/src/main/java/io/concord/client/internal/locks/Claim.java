@@ -1,5 +1,7 @@
 package io.concord.client.internal.locks;
 
+import static io.concord.spi.Failures.cause;
+
 import io.concord.client.HeldLock;
 import io.concord.client.RefusedException;
 import io.concord.client.internal.call.Awaited;
@@ -7,6 +9,7 @@ import io.concord.client.internal.call.Failures;
 import io.concord.client.internal.call.Waiting;
 import io.concord.core.model.Limits;
 import io.concord.core.protocol.ErrorCode;
+import io.concord.spi.Futures;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -128,7 +131,7 @@ final class Claim implements HeldLock {
     private CompletableFuture<Void> extend(Validity.Renewal renewal, Duration ttl) {
         var extended = new CompletableFuture<Void>();
         queue.extend(token(), ttl).whenComplete((answer, thrown) -> {
-            var failure = thrown == null ? null : Waiting.causeOf(thrown);
+            var failure = thrown == null ? null : cause(thrown);
             boolean isUsable = query(now -> state.extended(renewal, failure, now));
             if (failure != null) {
                 extended.completeExceptionally(failure);
@@ -320,7 +323,7 @@ final class Claim implements HeldLock {
                         if (failure == null) {
                             answered.accept(answer, now);
                         } else {
-                            state.failed(call, Waiting.causeOf(failure), now);
+                            state.failed(call, cause(failure), now);
                         }
                     })));
         }
@@ -357,13 +360,7 @@ final class Claim implements HeldLock {
 
         @Override
         public void cleanedUp(boolean wasQueued, @Nullable Throwable failure) {
-            notices.add(() -> {
-                if (failure == null) {
-                    cleanedUp.complete(wasQueued);
-                } else {
-                    cleanedUp.completeExceptionally(failure);
-                }
-            });
+            notices.add(() -> Futures.complete(cleanedUp, wasQueued, failure));
         }
     }
 }

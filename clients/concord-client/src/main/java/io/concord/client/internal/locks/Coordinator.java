@@ -1,7 +1,7 @@
 package io.concord.client.internal.locks;
 
 import io.concord.client.internal.call.Calls;
-import io.concord.client.internal.call.Waiting;
+import io.concord.spi.Futures;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -82,13 +82,8 @@ public final class Coordinator {
             }
             var next = new CompletableFuture<KeptLease>();
             if (session.compareAndSet(current, next)) {
-                KeptLease.grant(this, SESSION_TTL).whenComplete((lease, failure) -> {
-                    if (failure == null) {
-                        next.complete(lease);
-                    } else {
-                        next.completeExceptionally(Waiting.causeOf(failure));
-                    }
-                });
+                KeptLease.grant(this, SESSION_TTL)
+                        .whenComplete((lease, failure) -> Futures.completeUnwrapped(next, lease, failure));
                 return next;
             }
         }

@@ -1,5 +1,7 @@
 package io.concord.client.internal.locks;
 
+import static io.concord.spi.Failures.cause;
+
 import io.concord.client.Lease;
 import io.concord.client.internal.call.Awaited;
 import io.concord.client.internal.call.Failures;
@@ -43,7 +45,7 @@ public final class KeptLease implements Lease {
         var result = new Awaited<Lease>();
         grant(coordinator, ttl).whenComplete((lease, failure) -> {
             if (failure != null) {
-                result.completeExceptionally(Waiting.causeOf(failure));
+                result.completeExceptionally(cause(failure));
             } else if (!result.complete(lease)) {
                 lease.closeAsync();
             }
@@ -157,7 +159,7 @@ public final class KeptLease implements Lease {
             long now = host.nanoTime();
             if (thrown != null) {
                 validity.forget(renewal);
-                failed(Waiting.causeOf(thrown));
+                failed(cause(thrown));
             } else if (isAlive()) {
                 // Only while it is alive: a lease that was too late once stays lost, as its locks do.
                 validity.confirm(

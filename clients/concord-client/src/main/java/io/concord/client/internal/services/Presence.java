@@ -1,5 +1,7 @@
 package io.concord.client.internal.services;
 
+import static io.concord.spi.Failures.cause;
+
 import io.concord.client.Codec;
 import io.concord.client.Entries;
 import io.concord.client.Entry;
@@ -8,7 +10,6 @@ import io.concord.client.Services;
 import io.concord.client.Ttl;
 import io.concord.client.internal.call.Calls;
 import io.concord.client.internal.call.JsonWriter;
-import io.concord.client.internal.call.Waiting;
 import io.concord.client.internal.call.WriteHeaders;
 import io.concord.client.internal.entries.StoredTransaction;
 import io.concord.core.model.CoordinationName;
@@ -133,7 +134,7 @@ final class Presence {
                     Level.WARNING,
                     "the registration of " + request.subject()
                             + " was not renewed, so other clients may lose it within " + TTL.toSeconds() + " s: "
-                            + Waiting.causeOf(failure).getMessage());
+                            + cause(failure).getMessage());
         } else if (failure == null && wasRegistered && isFailing) {
             LOG.log(Level.INFO, request.subject() + " is registered again");
         }

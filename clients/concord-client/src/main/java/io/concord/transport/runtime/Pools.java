@@ -1,0 +1,30 @@
+package io.concord.transport.runtime;
+
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+
+/** Creates the pools of the client. Their threads start on demand and end when they are idle, so an unused pool has none. */
+public final class Pools {
+    static final long IDLE_SECONDS = 10;
+
+    private Pools() {}
+
+    /** Returns a pool with at most this number of threads. */
+    public static ThreadPoolExecutor of(int threads, BlockingQueue<Runnable> waiting, ThreadFactory factory) {
+        var pool = new ThreadPoolExecutor(threads, threads, IDLE_SECONDS, TimeUnit.SECONDS, waiting, factory);
+        pool.allowCoreThreadTimeOut(true);
+        return pool;
+    }
+
+    /** Returns a timer with one thread. It forgets a cancelled task at once. */
+    public static ScheduledThreadPoolExecutor timer(ThreadFactory factory) {
+        var timer = new ScheduledThreadPoolExecutor(1, factory);
+        timer.setRemoveOnCancelPolicy(true);
+        timer.setKeepAliveTime(IDLE_SECONDS, TimeUnit.SECONDS);
+        timer.allowCoreThreadTimeOut(true);
+        return timer;
+    }
+}
