@@ -9,6 +9,7 @@ import io.concord.server.config.InvalidConfigurationException;
 import io.concord.server.config.NodeConfig;
 import io.concord.server.config.ShippedServer;
 import io.concord.server.ops.NodeGauges;
+import io.concord.server.service.NamedThreads;
 import io.concord.server.service.NodeDiagnosis;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -37,11 +38,8 @@ final class NodeCertificates implements AutoCloseable {
     /** Empty if the cluster port has no TLS. */
     private final Optional<ClusterTls> cluster;
 
-    private final ScheduledExecutorService reloads = Executors.newSingleThreadScheduledExecutor(task -> {
-        var thread = new Thread(task, "concord-cluster-certificates");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ScheduledExecutorService reloads =
+            Executors.newSingleThreadScheduledExecutor(new NamedThreads("concord-cluster-certificates"));
 
     private NodeCertificates(Optional<HttpsCertificates> https, Optional<ClusterTls> cluster) {
         this.https = https;

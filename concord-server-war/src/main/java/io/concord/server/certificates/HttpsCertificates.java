@@ -1,5 +1,6 @@
 package io.concord.server.certificates;
 
+import io.concord.server.service.NamedThreads;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
@@ -38,11 +39,8 @@ public final class HttpsCertificates implements AutoCloseable {
     private final ContainerStores stores;
     private final Clock clock;
     private final List<WatchedFiles> watched = new ArrayList<>();
-    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(task -> {
-        var made = new Thread(task, "concord-certificates");
-        made.setDaemon(true);
-        return made;
-    });
+    private final ScheduledExecutorService thread =
+            Executors.newSingleThreadScheduledExecutor(new NamedThreads("concord-certificates"));
 
     private @Nullable Credentials credentials;
     private List<X509Certificate> authorities = List.of();

@@ -1,8 +1,11 @@
 package io.concord.server.json;
 
+import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonException;
+import jakarta.json.JsonObjectBuilder;
 import jakarta.json.spi.JsonProvider;
 import java.util.ServiceLoader;
+import java.util.function.Function;
 
 /** The server's only JSON-P provider. The methods of {@code jakarta.json.Json} would search the class path for one at each call. */
 public final class JsonFactory {
@@ -10,6 +13,13 @@ public final class JsonFactory {
     public static final JsonProvider JSON = find();
 
     private JsonFactory() {}
+
+    /** Returns an array with one object for each element, in their order. */
+    public static <T> JsonArrayBuilder array(Iterable<T> elements, Function<T, JsonObjectBuilder> described) {
+        var array = JSON.createArrayBuilder();
+        elements.forEach(element -> array.add(described.apply(element)));
+        return array;
+    }
 
     /**
      * Searches with the server's class loader, whichever thread comes first. Around an embedded server, the thread's own loader may

@@ -3,6 +3,7 @@ package io.concord.server.ops;
 import static io.concord.server.ops.NodeMetrics.described;
 
 import io.concord.core.model.Limits;
+import io.concord.core.state.KeyspaceView;
 import io.concord.server.audit.AuditLog;
 import io.concord.server.config.NodeConfig;
 import io.concord.server.http.batch.Connections;
@@ -91,64 +92,53 @@ public class NodeGauges {
 
     /** Registers numbers from the replicated state: caches, history, revocations, rules and tokens. */
     public void watch(ReplicatedLog replica) {
-        gauge(
+        view(
                 replica,
                 "concord_store_evictable_bytes",
                 "Approximate memory of evictable caches, which give way to other data",
-                log -> log.localView().evictableBytes());
-        gauge(
+                KeyspaceView::evictableBytes);
+        view(
                 replica,
                 "concord_subscribers",
                 "Clients that receive invalidations for local caches",
-                log -> log.localView().subscriptions().all().size());
-        gauge(
+                view -> view.subscriptions().all().size());
+        view(
                 replica,
                 "concord_loan_holders",
                 "Clients that borrow entries for a coherent near cache",
-                log -> log.localView().loans().holderCount());
-        gauge(
+                view -> view.loans().holderCount());
+        view(
                 replica,
                 "concord_loan_recalls",
                 "Recalls of lent entries since the cluster was created",
-                log -> log.localView().loans().recallCount());
-        gauge(
+                view -> view.loans().recallCount());
+        view(
                 replica,
                 "concord_loan_delays",
                 "Times in the last minute that a client has delayed a writer by a second or more",
-                log -> log.localView()
-                        .loans()
-                        .delaysSince(log.localView().timeMillis() - 60_000)
-                        .size());
-        gauge(
+                view -> view.loans().delaysSince(view.timeMillis() - 60_000).size());
+        view(
                 replica,
                 "concord_history_bytes",
                 "Approximate memory of the history",
-                log -> log.localView().historyView().bytes());
-        gauge(
+                view -> view.historyView().bytes());
+        view(
                 replica,
                 "concord_history_bytes_max",
                 "Memory that the history may use",
-                log -> log.localView().historyView().bytesMax());
-        gauge(
-                replica,
-                "concord_revocations",
-                "Revocations of tokens",
-                log -> log.localView().revocationCount());
-        gauge(
-                replica,
-                "concord_rules",
-                "Access rules",
-                log -> log.localView().rules().size());
-        gauge(
+                view -> view.historyView().bytesMax());
+        view(replica, "concord_revocations", "Revocations of tokens", KeyspaceView::revocationCount);
+        view(replica, "concord_rules", "Access rules", view -> view.rules().size());
+        view(
                 replica,
                 "concord_rules_revision",
                 "Revision of the access rules applied on this node",
-                log -> log.localView().rules().revision());
-        gauge(
+                view -> view.rules().revision());
+        view(
                 replica,
                 "concord_tokens",
                 "Concord's own tokens that have not expired, including revoked ones",
-                log -> log.localView().tokenCount());
+                KeyspaceView::tokenCount);
     }
 
     /** Registers the number of requests refused for lack of permission. */
@@ -293,6 +283,10 @@ public class NodeGauges {
         local(cluster, "concord_store_entries", "Entries in the store", MemberReport::entries);
         local(cluster, "concord_store_memory_bytes", "Approximate memory used by the store", MemberReport::memoryBytes);
         local(cluster, "concord_store_bytes", "Bytes of keys and values in the store", MemberReport::bytes);
+    }
+
+    private void view(ReplicatedLog replica, String name, String description, ToDoubleFunction<KeyspaceView> value) {
+        gauge(replica, name, description, log -> value.applyAsDouble(log.localView()));
     }
 
     private void local(Cluster cluster, String name, String description, ToDoubleFunction<MemberReport> value) {

@@ -3,6 +3,7 @@ package io.concord.server.provider;
 import com.nimbusds.jose.jwk.JWK;
 import io.concord.core.doctor.Thresholds;
 import io.concord.server.config.ProviderKey;
+import io.concord.server.service.NamedThreads;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
@@ -38,11 +39,8 @@ public final class ProviderKeys implements AutoCloseable {
     private final Optional<SavedKeys> saved;
     private final InstantSource clock;
     private final Semaphore longWait = new Semaphore(1);
-    private final ScheduledExecutorService reader = Executors.newSingleThreadScheduledExecutor(task -> {
-        var thread = new Thread(task, "concord-provider-keys");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ScheduledExecutorService reader =
+            Executors.newSingleThreadScheduledExecutor(new NamedThreads("concord-provider-keys"));
 
     private volatile KeySet last = KeySet.NONE;
     private volatile @Nullable Exception failure;

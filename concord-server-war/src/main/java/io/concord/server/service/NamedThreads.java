@@ -1,9 +1,11 @@
 package io.concord.server.service;
 
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Creates numbered threads with a common name. They are daemons, so they do not keep the server from exiting. */
+/** Creates numbered daemon threads with a common name, which do not keep the server from exiting. Also stops their pools. */
 public final class NamedThreads implements ThreadFactory {
     private final String name;
     private final AtomicInteger number = new AtomicInteger();
@@ -17,5 +19,18 @@ public final class NamedThreads implements ThreadFactory {
         var thread = new Thread(task, name + "-" + number.incrementAndGet());
         thread.setDaemon(true);
         return thread;
+    }
+
+    /** Stops a pool after its waiting tasks have run, but waits for them no longer than this. */
+    public static void stop(ExecutorService pool, long millis) {
+        pool.shutdown();
+        try {
+            if (!pool.awaitTermination(millis, TimeUnit.MILLISECONDS)) {
+                pool.shutdownNow();
+            }
+        } catch (InterruptedException e) {
+            pool.shutdownNow();
+            Thread.currentThread().interrupt();
+        }
     }
 }

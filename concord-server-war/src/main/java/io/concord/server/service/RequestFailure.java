@@ -2,6 +2,7 @@ package io.concord.server.service;
 
 import io.concord.core.protocol.ErrorCode;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
 
 /**
  * The reason why a request has no result, with the error code of the HTTP API. The message is for the client: it names what was
@@ -22,9 +23,10 @@ public class RequestFailure extends RuntimeException {
         return new RequestFailure(ErrorCode.INVALID_REQUEST, message);
     }
 
-    /** Returns what made a stage fail, without the exception that stages wrap it in. */
+    /** Returns what made a stage fail, without the exceptions that stages wrap it in. */
     public static Throwable causeOf(Throwable thrown) {
-        return thrown instanceof CompletionException && thrown.getCause() != null ? thrown.getCause() : thrown;
+        boolean wraps = thrown instanceof CompletionException || thrown instanceof ExecutionException;
+        return wraps && thrown.getCause() != null ? causeOf(thrown.getCause()) : thrown;
     }
 
     public final ErrorCode code() {

@@ -99,14 +99,6 @@ public final class WritingThreads implements Executor {
 
     /** Stops the pool after the waiting tasks have run, but waits for them no longer than this. */
     public void close(long millis) {
-        close();
-        try {
-            if (!pool.awaitTermination(millis, TimeUnit.MILLISECONDS)) {
-                pool.shutdownNow();
-            }
-        } catch (InterruptedException e) {
-            pool.shutdownNow();
-            Thread.currentThread().interrupt();
-        }
+        NamedThreads.stop(pool, millis);
     }
 }

@@ -1,6 +1,7 @@
 package io.concord.server.http.access;
 
 import static io.concord.server.json.JsonFactory.JSON;
+import static io.concord.server.json.JsonFactory.array;
 
 import io.concord.core.access.Basis;
 import io.concord.core.access.Decision;
@@ -112,16 +113,12 @@ final class ExplainJson {
     }
 
     static JsonObject described(Decision decision) {
-        var grants = JSON.createArrayBuilder();
-        decision.grants().forEach(basis -> grants.add(described(basis)));
-        var unusable = JSON.createArrayBuilder();
-        decision.unusable().forEach(grant -> unusable.add(described(grant)));
         var object = JSON.createObjectBuilder()
                 .add("allowed", decision.allowed())
                 .add("rulesRevision", decision.rulesRevision())
                 .add("decidedBy", decision.byRoles() ? "roles" : "rules")
-                .add(GRANTS, grants)
-                .add("unusableGrants", unusable);
+                .add(GRANTS, array(decision.grants(), ExplainJson::described))
+                .add("unusableGrants", array(decision.unusable(), ExplainJson::described));
         decision.firstGap().ifPresent(gap -> object.add("firstGap", gap));
         return object.build();
     }

@@ -7,7 +7,6 @@ import io.concord.core.access.KeyPattern;
 import io.concord.core.access.NamespacePattern;
 import io.concord.core.access.Verb;
 import io.concord.server.http.json.JsonMembers;
-import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import java.util.EnumSet;
@@ -36,12 +35,6 @@ final class GrantJson {
                 new NamespacePattern(JsonMembers.string(grant, NAMESPACE)),
                 new KeyPattern(JsonMembers.string(grant, KEY)),
                 verbs);
-    }
-
-    static JsonArrayBuilder described(List<Grant> grants) {
-        var array = JSON.createArrayBuilder();
-        grants.forEach(grant -> array.add(described(grant)));
-        return array;
     }
 
     static JsonObjectBuilder described(Grant grant) {

@@ -7,6 +7,7 @@ import io.concord.core.model.TokenSelector;
 import io.concord.core.state.Revocation;
 import io.concord.core.token.TokenText;
 import io.concord.server.http.json.JsonMembers;
+import io.concord.server.http.requests.Query;
 import io.concord.server.json.JsonText;
 import io.concord.server.service.RequestFailure;
 import jakarta.json.JsonObject;
@@ -93,11 +94,8 @@ final class RevocationJson {
     }
 
     static long id(String text) {
-        try {
-            return Long.parseLong(text);
-        } catch (NumberFormatException e) {
-            throw RequestFailure.invalid("the id of a revocation must be a number");
-        }
+        return Query.wholeNumber(text)
+                .orElseThrow(() -> RequestFailure.invalid("the id of a revocation must be a number"));
     }
 
     static JsonObjectBuilder described(Revocation revocation) {

@@ -1,6 +1,7 @@
 package io.concord.server.http.access;
 
 import static io.concord.server.json.JsonFactory.JSON;
+import static io.concord.server.json.JsonFactory.array;
 
 import io.concord.core.command.Administration;
 import io.concord.core.command.AdministrationOutcome;
@@ -60,11 +61,9 @@ public class RevocationResource extends StoreResource {
 
     @GET
     public CompletionStage<Response> list() {
-        return administratorsView().thenApply(view -> {
-            var array = JSON.createArrayBuilder();
-            view.revocations().forEach(revocation -> array.add(described(revocation)));
-            return EntryResponses.listed(view, "revocations", array);
-        });
+        return administratorsView()
+                .thenApply(
+                        view -> EntryResponses.listed(view, "revocations", array(view.revocations(), this::described)));
     }
 
     @DELETE

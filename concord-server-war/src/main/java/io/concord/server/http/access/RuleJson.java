@@ -1,6 +1,7 @@
 package io.concord.server.http.access;
 
 import static io.concord.server.json.JsonFactory.JSON;
+import static io.concord.server.json.JsonFactory.array;
 
 import io.concord.core.access.Grantee;
 import io.concord.core.access.Rule;
@@ -98,6 +99,6 @@ final class RuleJson {
                 .add(GROUPS, groups)
                 .add(SUBJECTS, subjects)
                 .add(ANYBODY, anybody)
-                .add(GRANTS, GrantJson.described(rule.grants()));
+                .add(GRANTS, array(rule.grants(), GrantJson::described));
     }
 }

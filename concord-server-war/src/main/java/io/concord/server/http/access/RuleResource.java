@@ -1,6 +1,7 @@
 package io.concord.server.http.access;
 
 import static io.concord.server.json.JsonFactory.JSON;
+import static io.concord.server.json.JsonFactory.array;
 
 import io.concord.core.access.Rule;
 import io.concord.core.access.StoredRule;
@@ -46,11 +47,9 @@ public class RuleResource extends StoreResource {
     @GET
     public CompletionStage<Response> list() {
         return administratorsView().thenApply(view -> {
-            var array = JSON.createArrayBuilder();
-            view.rules().forEach(stored -> array.add(RuleJson.described(stored)));
             var body = JSON.createObjectBuilder()
                     .add("rulesRevision", view.rules().revision())
-                    .add("rules", array);
+                    .add("rules", array(view.rules(), RuleJson::described));
             return EntryResponses.json(body, view.revision()).build();
         });
     }

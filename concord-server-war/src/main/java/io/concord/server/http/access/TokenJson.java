@@ -1,6 +1,7 @@
 package io.concord.server.http.access;
 
 import static io.concord.server.json.JsonFactory.JSON;
+import static io.concord.server.json.JsonFactory.array;
 
 import io.concord.core.command.AdministrationOutcome;
 import io.concord.core.model.Author;
@@ -11,12 +12,10 @@ import io.concord.core.token.SigningKey;
 import io.concord.core.token.TokenBearer;
 import io.concord.server.http.json.JsonMembers;
 import io.concord.server.service.RequestFailure;
-import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -57,7 +56,7 @@ final class TokenJson {
                 .add("id", recorded.id().text())
                 .add(NAME, bearer.name())
                 .add(GROUPS, JSON.createArrayBuilder(bearer.groups()))
-                .add(GRANTS, GrantJson.described(bearer.grants()))
+                .add(GRANTS, array(bearer.grants(), GrantJson::described))
                 .add("key", recorded.key().text())
                 .add("created", time(recorded.createdMillis()))
                 .add("expires", time(recorded.expiresMillis()))
@@ -71,7 +70,7 @@ final class TokenJson {
                 .add("id", token.id().text())
                 .add(NAME, token.bearer().name())
                 .add(GROUPS, JSON.createArrayBuilder(token.bearer().groups()))
-                .add(GRANTS, GrantJson.described(token.bearer().grants()))
+                .add(GRANTS, array(token.bearer().grants(), GrantJson::described))
                 .add("key", token.key().text())
                 .add("created", time(token.createdMillis()))
                 .add("createdBy", author(token.by()))
@@ -85,13 +84,7 @@ final class TokenJson {
         return object;
     }
 
-    static JsonArrayBuilder described(List<SigningKey> keys) {
-        var array = JSON.createArrayBuilder();
-        keys.forEach(key -> array.add(described(key)));
-        return array;
-    }
-
-    private static JsonObjectBuilder described(SigningKey key) {
+    static JsonObjectBuilder described(SigningKey key) {
         var object = JSON.createObjectBuilder()
                 .add("id", key.id().text())
                 .add("algorithm", "ES256")

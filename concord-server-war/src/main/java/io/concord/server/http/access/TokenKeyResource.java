@@ -1,6 +1,7 @@
 package io.concord.server.http.access;
 
 import static io.concord.server.json.JsonFactory.JSON;
+import static io.concord.server.json.JsonFactory.array;
 
 import io.concord.core.command.Administration;
 import io.concord.core.command.AdministrationOutcome;
@@ -50,7 +51,8 @@ public class TokenKeyResource extends StoreResource {
     @GET
     public CompletionStage<Response> listKeys() {
         return administratorsView()
-                .thenApply(view -> EntryResponses.listed(view, "keys", TokenJson.described(view.signingKeys())));
+                .thenApply(
+                        view -> EntryResponses.listed(view, "keys", array(view.signingKeys(), TokenJson::described)));
     }
 
     @DELETE

@@ -4,15 +4,12 @@ import io.concord.core.protocol.ErrorCode;
 import io.concord.core.protocol.QueryParameters;
 import io.concord.core.protocol.Routes;
 import io.concord.core.protocol.batch.BatchCodec;
-import io.concord.server.config.NodeConfig;
 import io.concord.server.http.requests.Query;
 import io.concord.server.http.requests.Requests;
 import io.concord.server.service.BatchService;
 import io.concord.server.service.RequestFailure;
-import io.concord.server.service.StoreService;
 import jakarta.inject.Inject;
 import jakarta.servlet.annotation.WebServlet;
-import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.Set;
@@ -28,7 +25,7 @@ import java.util.Set;
 @WebServlet(
         urlPatterns = {Routes.BATCH, BatchEndpoint.WITH_SLASH},
         asyncSupported = true)
-public class BatchEndpoint extends HttpServlet {
+public class BatchEndpoint extends CallServlet {
     static final String WITH_SLASH = Routes.BATCH + "/";
 
     private static final long serialVersionUID = 1L;
@@ -38,35 +35,8 @@ public class BatchEndpoint extends HttpServlet {
     @SuppressWarnings("serial")
     BatchService batches;
 
-    @Inject
-    @SuppressWarnings("serial")
-    StoreService store;
-
-    @Inject
-    @SuppressWarnings("serial")
-    NodeConfig config;
-
-    @Inject
-    @SuppressWarnings("serial")
-    ServletCalls calls;
-
-    /** Without this method Open Liberty refuses TRACE itself, and logs a stack trace each time. */
     @Override
-    protected void doTrace(HttpServletRequest request, HttpServletResponse response) {
-        service(request, response);
-    }
-
-    @Override
-    protected void service(HttpServletRequest request, HttpServletResponse response) {
-        var call = calls.begin(request, response);
-        try {
-            serve(call, request);
-        } catch (RuntimeException e) {
-            call.refuse(e);
-        }
-    }
-
-    private void serve(ServletCalls.Call call, HttpServletRequest request) {
+    void serve(ServletCalls.Call call, HttpServletRequest request, HttpServletResponse response) {
         var batch = new BatchBody(batches);
         var caller = call.admitted(batch).caller();
         if (!call.has("POST", Routes.BATCH, WITH_SLASH)) {

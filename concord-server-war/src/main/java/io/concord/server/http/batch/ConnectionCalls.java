@@ -166,7 +166,7 @@ public class ConnectionCalls {
         }
 
         private ConnectionAnswer refused(Throwable failure) {
-            var problem = FailureMapper.problem(FailureMapper.unwrapped(failure));
+            var problem = FailureMapper.problem(RequestFailure.causeOf(failure));
             report.finished(problem.code().status(), problem.code());
             return answer(problem);
         }

@@ -2,15 +2,12 @@ package io.concord.server.http.batch;
 
 import io.concord.core.protocol.Routes;
 import io.concord.core.protocol.batch.ConnectionRequest;
-import io.concord.server.config.NodeConfig;
 import io.concord.server.http.audit.RequestLine;
 import io.concord.server.http.requests.Query;
 import io.concord.server.service.Deadline;
 import io.concord.server.service.RequestFailure;
-import io.concord.server.service.StoreService;
 import jakarta.inject.Inject;
 import jakarta.servlet.annotation.WebServlet;
-import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletRequestWrapper;
 import jakarta.servlet.http.HttpServletResponse;
@@ -32,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * recorded like every other request.
  */
 @WebServlet(urlPatterns = Routes.CONNECTION)
-public class ConnectionEndpoint extends HttpServlet {
+public class ConnectionEndpoint extends CallServlet {
     private static final long serialVersionUID = 1L;
 
     /** Name of this operation in the metrics. */
@@ -42,11 +39,6 @@ public class ConnectionEndpoint extends HttpServlet {
     private static final String VERSION = "13";
     private static final int KEY_BYTES = 16;
 
-    // Justification: field injection, because the container wants a servlet to have a constructor without parameters.
-    @Inject
-    @SuppressWarnings("serial")
-    ServletCalls calls;
-
     @Inject
     @SuppressWarnings("serial")
     ConnectionCalls batches;
@@ -55,31 +47,8 @@ public class ConnectionEndpoint extends HttpServlet {
     @SuppressWarnings("serial")
     Connections connections;
 
-    @Inject
-    @SuppressWarnings("serial")
-    StoreService store;
-
-    @Inject
-    @SuppressWarnings("serial")
-    NodeConfig config;
-
-    /** Without this method Open Liberty refuses TRACE itself, and logs a stack trace each time. */
     @Override
-    protected void doTrace(HttpServletRequest request, HttpServletResponse response) {
-        service(request, response);
-    }
-
-    @Override
-    protected void service(HttpServletRequest request, HttpServletResponse response) {
-        var call = calls.begin(request, response);
-        try {
-            serve(call, request, response);
-        } catch (RuntimeException e) {
-            call.refuse(e);
-        }
-    }
-
-    private void serve(ServletCalls.Call call, HttpServletRequest request, HttpServletResponse response) {
+    void serve(ServletCalls.Call call, HttpServletRequest request, HttpServletResponse response) {
         var caller = call.admitted().caller();
         if (!call.has("GET", Routes.CONNECTION)) {
             return;

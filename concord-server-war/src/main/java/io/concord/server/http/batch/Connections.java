@@ -19,7 +19,7 @@ public final class Connections implements AutoCloseable {
     // Several, because closing a connection takes seconds if its client does not read.
     private static final int THREADS = 4;
     private static final long THREAD_IDLE_SECONDS = 10;
-    private static final long CLOSE_SECONDS = 2;
+    private static final long CLOSE_MILLIS = 2_000;
 
     /** Fewer than {@link #THREADS}, because a held send can block the thread that closes its connection. */
     private static final int DIRECT_SENDS_MAX = 2;
@@ -55,15 +55,7 @@ public final class Connections implements AutoCloseable {
     @Override
     public void close() {
         open.forEach(connection -> threads.execute(connection::leave));
-        threads.shutdown();
-        try {
-            if (!threads.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS)) {
-                threads.shutdownNow();
-            }
-        } catch (InterruptedException e) {
-            threads.shutdownNow();
-            Thread.currentThread().interrupt();
-        }
+        NamedThreads.stop(threads, CLOSE_MILLIS);
     }
 
     HttpsSettings https() {

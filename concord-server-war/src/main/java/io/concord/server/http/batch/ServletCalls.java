@@ -11,6 +11,7 @@ import io.concord.server.http.problems.FailureMapper;
 import io.concord.server.http.requests.BoundedBody;
 import io.concord.server.http.requests.RequestMeter;
 import io.concord.server.service.Caller;
+import io.concord.server.service.RequestFailure;
 import io.concord.server.service.StoreService;
 import io.concord.server.service.rate.Account;
 import jakarta.enterprise.context.Dependent;
@@ -186,7 +187,7 @@ public class ServletCalls {
         }
 
         public void refuse(Throwable thrown) {
-            var problem = FailureMapper.problem(FailureMapper.unwrapped(thrown));
+            var problem = FailureMapper.problem(RequestFailure.causeOf(thrown));
             report.finished(problem.code().status(), problem.code());
             send(() -> problem.sendTo(response));
         }

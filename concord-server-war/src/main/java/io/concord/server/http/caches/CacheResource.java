@@ -8,7 +8,6 @@ import io.concord.core.model.Namespace;
 import io.concord.core.protocol.ErrorCode;
 import io.concord.core.protocol.QueryParameters;
 import io.concord.core.protocol.Routes;
-import io.concord.core.state.KeyspaceView;
 import io.concord.server.config.NodeConfig;
 import io.concord.server.http.entries.EntryResponses;
 import io.concord.server.http.entries.StoreResource;
@@ -61,9 +60,5 @@ public class CacheResource extends StoreResource {
                     .forEach(caches::add);
         }
         return EntryResponses.json(json.head().add("caches", caches).build()).build();
-    }
-
-    private boolean allows(KeyspaceView view, Permission permission) {
-        return store.access().allows(caller(), view.rules(), List.of(permission));
     }
 }

@@ -100,8 +100,4 @@ public class ReportResource extends StoreResource {
                     "a report needs 'id', 'application' and 'number', and for each cache 'namespace', 'mode' and 'counts'; its numbers must be whole");
         }
     }
-
-    private boolean allows(KeyspaceView view, Permission permission) {
-        return store.access().allows(caller(), view.rules(), List.of(permission));
-    }
 }

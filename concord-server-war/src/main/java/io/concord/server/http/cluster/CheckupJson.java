@@ -1,6 +1,7 @@
 package io.concord.server.http.cluster;
 
 import static io.concord.server.json.JsonFactory.JSON;
+import static io.concord.server.json.JsonFactory.array;
 
 import io.concord.core.doctor.Finding;
 import io.concord.core.doctor.MemberFacts;
@@ -14,16 +15,12 @@ final class CheckupJson {
     private CheckupJson() {}
 
     static JsonObjectBuilder described(Checkup checkup) {
-        var findings = JSON.createArrayBuilder();
-        checkup.findings().forEach(finding -> findings.add(described(finding)));
-        var members = JSON.createArrayBuilder();
-        checkup.members().forEach(member -> members.add(described(member)));
         var bounds = JSON.createArrayBuilder();
         Traffic.bounds().forEach(bound -> bounds.add(SelfReport.millis(bound)));
         return JSON.createObjectBuilder()
                 .add("node", checkup.node())
-                .add("findings", findings)
-                .add("members", members)
+                .add("findings", array(checkup.findings(), CheckupJson::described))
+                .add("members", array(checkup.members(), CheckupJson::described))
                 .add("latencyBoundsMillis", bounds);
     }
 
@@ -40,15 +37,13 @@ final class CheckupJson {
     private static JsonObjectBuilder described(SelfReport member) {
         var view = member.clusterView();
         var condition = member.condition();
-        var certificates = JSON.createArrayBuilder();
-        condition.certificates().forEach(certificate -> certificates.add(described(certificate)));
         var object = JSON.createObjectBuilder()
                 .add("id", view.id())
                 .add("uptimeMillis", view.uptime().toMillis())
                 .add("memoryBytes", view.memoryBytes())
                 .add("memoryBytesMax", view.memoryBytesMax())
                 .add("disk", described(condition.disk()))
-                .add("certificates", certificates)
+                .add("certificates", array(condition.certificates(), CheckupJson::described))
                 .add("requests", described(member.requests()));
         condition.sync().ifPresent(sync -> object.add("syncP99Millis", sync.p99Millis()));
         return object;

@@ -1,6 +1,7 @@
 package io.concord.server.http.cluster;
 
 import static io.concord.server.json.JsonFactory.JSON;
+import static io.concord.server.json.JsonFactory.array;
 import static io.concord.server.service.SelfReport.millis;
 
 import io.concord.core.doctor.ExpiringToken;
@@ -15,10 +16,6 @@ final class DiagnosisJson {
     private DiagnosisJson() {}
 
     static JsonObjectBuilder described(NodeDiagnosis found) {
-        var certificates = JSON.createArrayBuilder();
-        found.certificates().forEach(certificate -> certificates.add(described(certificate)));
-        var peers = JSON.createArrayBuilder();
-        found.peers().forEach(peer -> peers.add(described(peer)));
         var object = JSON.createObjectBuilder()
                 .add("node", found.node())
                 .add("java", found.java())
@@ -29,8 +26,8 @@ final class DiagnosisJson {
                         found.allowances().electionTimeout().toMillis())
                 .add("clockSkewMillis", found.allowances().clockSkew().toMillis())
                 .add("disk", described(found.disk()))
-                .add("certificates", certificates)
-                .add("peers", peers);
+                .add("certificates", array(found.certificates(), DiagnosisJson::described))
+                .add("peers", array(found.peers(), DiagnosisJson::described));
         found.failure().ifPresent(failure -> object.add("failure", failure));
         found.alarm().ifPresent(alarm -> object.add("alarm", alarm));
         found.providerKeysReadAt().ifPresent(time -> object.add("providerKeysReadAt", time.toEpochMilli()));
@@ -39,9 +36,7 @@ final class DiagnosisJson {
             object.add("store", described(found.store()));
         }
         if (!found.expiringTokens().isEmpty()) {
-            var tokens = JSON.createArrayBuilder();
-            found.expiringTokens().forEach(token -> tokens.add(described(token)));
-            object.add("expiringTokens", tokens);
+            object.add("expiringTokens", array(found.expiringTokens(), DiagnosisJson::described));
         }
         if (!found.gaps().isEmpty()) {
             object.add("gaps", JSON.createArrayBuilder(found.gaps()));
@@ -53,11 +48,9 @@ final class DiagnosisJson {
     }
 
     private static JsonObjectBuilder described(StoreFacts store) {
-        var findings = JSON.createArrayBuilder();
-        store.namespaces().forEach(finding -> findings.add(CheckupJson.described(finding)));
         return JSON.createObjectBuilder()
                 .add("evictableBytes", store.evictableBytes())
-                .add("namespaces", findings);
+                .add("namespaces", array(store.namespaces(), CheckupJson::described));
     }
 
     private static JsonObjectBuilder described(NodeDiagnosis.Disk disk) {

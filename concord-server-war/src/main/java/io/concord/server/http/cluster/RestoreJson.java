@@ -8,6 +8,7 @@ import io.concord.core.command.Administration;
 import io.concord.core.command.AdministrationOutcome;
 import io.concord.core.format.FormatException;
 import io.concord.server.http.json.JsonMembers;
+import io.concord.server.http.requests.Query;
 import io.concord.server.service.RequestFailure;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
@@ -63,11 +64,7 @@ final class RestoreJson {
     }
 
     static long number(String name, String text) {
-        try {
-            return Long.parseLong(text);
-        } catch (NumberFormatException e) {
-            throw RequestFailure.invalid(name + " must be a number");
-        }
+        return Query.wholeNumber(text).orElseThrow(() -> RequestFailure.invalid(name + " must be a number"));
     }
 
     static JsonObjectBuilder restored(AdministrationOutcome.Restored restored) {

@@ -1,6 +1,7 @@
 package io.concord.server.http.cluster;
 
 import static io.concord.server.json.JsonFactory.JSON;
+import static io.concord.server.json.JsonFactory.array;
 
 import io.concord.core.doctor.Fault;
 import io.concord.server.service.ClusterHealth;
@@ -55,9 +56,7 @@ final class StatusJson {
     }
 
     static JsonArrayBuilder members(ClusterStatus cluster) {
-        var array = JSON.createArrayBuilder();
-        cluster.members().forEach(member -> array.add(described(member)));
-        return array;
+        return array(cluster.members(), StatusJson::described);
     }
 
     private static JsonObjectBuilder described(MemberStatus member) {

@@ -6,11 +6,11 @@ import io.concord.server.config.ConsoleSettings;
 import io.concord.server.config.NodeConfig;
 import io.concord.server.http.admission.Admission;
 import io.concord.server.http.paths.RequestPath;
+import io.concord.server.http.problems.AnyMethodServlet;
 import io.concord.server.http.problems.Problem;
 import io.concord.server.service.RequestFailure;
 import jakarta.inject.Inject;
 import jakarta.servlet.annotation.WebServlet;
-import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 
 /** Serves the files of the console. They need no token, because they have nothing from the store. */
 @WebServlet(urlPatterns = ConsoleEndpoint.PATH + "/*", asyncSupported = true)
-public class ConsoleEndpoint extends HttpServlet {
+public class ConsoleEndpoint extends AnyMethodServlet {
     static final String PATH = "/console";
     static final List<String> METHODS = List.of("GET", "HEAD");
 
@@ -45,12 +45,6 @@ public class ConsoleEndpoint extends HttpServlet {
     @Inject
     @SuppressWarnings("serial")
     Admission admission;
-
-    /** Without this method Open Liberty refuses TRACE itself, and logs a stack trace each time. */
-    @Override
-    protected void doTrace(HttpServletRequest request, HttpServletResponse response) throws IOException {
-        service(request, response);
-    }
 
     @Override
     protected void service(HttpServletRequest request, HttpServletResponse response) throws IOException {

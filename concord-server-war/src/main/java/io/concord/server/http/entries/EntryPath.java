@@ -1,7 +1,6 @@
 package io.concord.server.http.entries;
 
 import io.concord.core.model.EntryName;
-import io.concord.core.model.InvalidValueException;
 import io.concord.core.model.Key;
 import io.concord.core.model.Namespace;
 import io.concord.core.protocol.ErrorCode;
@@ -69,7 +68,7 @@ record EntryPath(Namespace namespace, Optional<Key> key) {
     private static Optional<Key> key(String rawPath, Query query) {
         var asked = query.single(QueryParameters.KEY);
         if (rawPath.isEmpty()) {
-            return asked.map(EntryPath::key);
+            return asked.map(Query::key);
         }
         if (asked.isPresent()) {
             throw invalid("the key is given twice: in the path and as ?" + QueryParameters.KEY + "=");
@@ -80,7 +79,7 @@ record EntryPath(Namespace namespace, Optional<Key> key) {
         for (var segment : raw.split("/", -1)) {
             checkSegment(PercentDecoder.path(segment), raw);
         }
-        return Optional.of(key(PercentDecoder.path(raw)));
+        return Optional.of(Query.key(PercentDecoder.path(raw)));
     }
 
     private static void checkRaw(String raw) {
@@ -101,14 +100,6 @@ record EntryPath(Namespace namespace, Optional<Key> key) {
         }
         if (segment.equals(".") || segment.equals("..")) {
             throw invalid("a path cannot have the segment '" + segment + "'" + HINT);
-        }
-    }
-
-    private static Key key(String text) {
-        try {
-            return new Key(text);
-        } catch (InvalidValueException e) {
-            throw invalid(String.valueOf(e.getMessage()));
         }
     }
 

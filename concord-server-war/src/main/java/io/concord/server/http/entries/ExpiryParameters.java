@@ -58,15 +58,10 @@ public final class ExpiryParameters {
 
     /** Returns the id of a lease, a number from 1. */
     public static long leaseId(String text) {
-        try {
-            long id = Long.parseLong(text);
-            if (id > 0) {
-                return id;
-            }
-        } catch (NumberFormatException e) {
-            // Refused below, like a number out of range.
-        }
-        throw RequestFailure.invalid("lease id is '" + Escaped.text(text) + "'; it must be a whole number from 1");
+        return Query.wholeNumber(text)
+                .filter(id -> id > 0)
+                .orElseThrow(() -> RequestFailure.invalid(
+                        "lease id is '" + Escaped.text(text) + "'; it must be a whole number from 1"));
     }
 
     /** Returns a time to live in milliseconds, at least 1. */

@@ -1,6 +1,7 @@
 package io.concord.server.http.entries;
 
 import static io.concord.server.json.JsonFactory.JSON;
+import static io.concord.server.json.JsonFactory.array;
 
 import io.concord.core.access.Permission;
 import io.concord.core.access.Verb;
@@ -71,11 +72,8 @@ public class NamespaceResource extends StoreResource {
         var permission =
                 one.map(name -> Permission.whole(Verb.READ, name)).orElseGet(() -> Permission.everything(Verb.READ));
         return requests.view(request, query, permission, view -> isFound(summaries(view, one)))
-                .thenApply(view -> {
-                    var array = JSON.createArrayBuilder();
-                    summaries(view, one).stream().map(describer(view)).forEach(array::add);
-                    return EntryResponses.listed(view, "namespaces", array);
-                });
+                .thenApply(view ->
+                        EntryResponses.listed(view, "namespaces", array(summaries(view, one), describer(view))));
     }
 
     private static List<NamespaceSummary> summaries(KeyspaceView view, Optional<Namespace> one) {

@@ -1,5 +1,6 @@
 package io.concord.server.http.entries;
 
+import io.concord.core.access.Permission;
 import io.concord.core.model.Precondition;
 import io.concord.core.operation.Operation;
 import io.concord.core.operation.Outcome;
@@ -16,6 +17,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -52,6 +54,11 @@ public abstract class StoreResource {
 
     protected final Caller caller() {
         return RequestContext.caller(request);
+    }
+
+    /** Returns whether the caller has a permission under the rules of this view. */
+    protected final boolean allows(KeyspaceView view, Permission permission) {
+        return store.access().allows(caller(), view.rules(), List.of(permission));
     }
 
     /** Returns the query, see {@link Query#of}. */

@@ -1,6 +1,7 @@
 package io.concord.server.http.history;
 
 import static io.concord.server.json.JsonFactory.JSON;
+import static io.concord.server.json.JsonFactory.array;
 
 import io.concord.core.command.Administration;
 import io.concord.core.history.HistoryPolicy;
@@ -43,8 +44,7 @@ public class PolicyResource extends StoreResource {
     public CompletionStage<Response> listPolicies() {
         return administratorsView().thenApply(view -> {
             var historyView = HistoryService.historyOf(view);
-            var policies = JSON.createArrayBuilder();
-            historyView.policies().forEach(stored -> policies.add(HistoryJson.policy(stored.policy())));
+            var policies = array(historyView.policies(), stored -> HistoryJson.policy(stored.policy()));
             var body = JSON.createObjectBuilder()
                     .add("revision", view.revision())
                     .add("policies", policies)

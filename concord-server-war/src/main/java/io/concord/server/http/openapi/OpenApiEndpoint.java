@@ -6,13 +6,13 @@ import io.concord.core.protocol.ErrorCode;
 import io.concord.server.http.admission.PathGate;
 import io.concord.server.http.admission.ReadOnlyPath;
 import io.concord.server.http.paths.RequestPath;
+import io.concord.server.http.problems.AnyMethodServlet;
 import io.concord.server.http.problems.Problem;
 import io.concord.server.http.requests.Accept;
 import io.concord.server.service.RequestFailure;
 import jakarta.inject.Inject;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.annotation.WebServlet;
-import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
@@ -30,7 +30,7 @@ import org.yaml.snakeyaml.constructor.SafeConstructor;
 
 /** Serves the OpenAPI document as YAML or JSON, and Swagger UI as its page. */
 @WebServlet(urlPatterns = "/openapi/*", asyncSupported = true)
-public class OpenApiEndpoint extends HttpServlet {
+public class OpenApiEndpoint extends AnyMethodServlet {
     private static final long serialVersionUID = 1L;
 
     private static final String PAGE = "/openapi/ui/";
@@ -58,13 +58,6 @@ public class OpenApiEndpoint extends HttpServlet {
 
     /** The document as JSON; null until a caller asks for it. */
     private transient volatile @Nullable String json;
-
-    /** Without this method Open Liberty refuses TRACE itself, and logs a stack trace each time. */
-    @Override
-    protected void doTrace(HttpServletRequest request, HttpServletResponse response)
-            throws IOException, ServletException {
-        service(request, response);
-    }
 
     @Override
     protected void service(HttpServletRequest request, HttpServletResponse response)

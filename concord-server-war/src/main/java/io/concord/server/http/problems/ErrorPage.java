@@ -2,23 +2,16 @@ package io.concord.server.http.problems;
 
 import jakarta.servlet.RequestDispatcher;
 import jakarta.servlet.annotation.WebServlet;
-import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 
 /** The error page of the web application (web.xml): answers requests that the container refuses before JAX-RS sees them. */
 @WebServlet(urlPatterns = ErrorPage.PATH, asyncSupported = true)
-public class ErrorPage extends HttpServlet {
+public class ErrorPage extends AnyMethodServlet {
     static final String PATH = "/internal/error";
 
     private static final long serialVersionUID = 1L;
-
-    /** Without this method Open Liberty refuses TRACE itself, and logs a stack trace each time. */
-    @Override
-    protected void doTrace(HttpServletRequest request, HttpServletResponse response) throws IOException {
-        service(request, response);
-    }
 
     @Override
     protected void service(HttpServletRequest request, HttpServletResponse response) throws IOException {

@@ -19,8 +19,6 @@ import jakarta.ws.rs.ext.ExceptionMapper;
 import jakarta.ws.rs.ext.Provider;
 import java.lang.System.Logger.Level;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.ExecutionException;
 
 /**
  * Turns every failure of a request into a problem document, including failures of the container, so that no class name and no
@@ -36,7 +34,7 @@ public class FailureMapper implements ExceptionMapper<Throwable> {
 
     @Override
     public Response toResponse(Throwable thrown) {
-        var problem = problem(unwrapped(thrown));
+        var problem = problem(RequestFailure.causeOf(thrown));
         // A forbidden write has no outcome to look up, so its answer names no request id.
         var requestId = problem.code() == ErrorCode.FORBIDDEN ? null : RequestContext.requestId(request);
         var response = problem.toResponse(requestId);
@@ -77,14 +75,5 @@ public class FailureMapper implements ExceptionMapper<Throwable> {
         return thrown instanceof NotAllowedException notAllowed
                 ? Optional.ofNullable(notAllowed.getResponse().getHeaderString(HttpHeaders.ALLOW))
                 : Optional.empty();
-    }
-
-    public static Throwable unwrapped(Throwable thrown) {
-        var failure = thrown;
-        while ((failure instanceof CompletionException || failure instanceof ExecutionException)
-                && failure.getCause() != null) {
-            failure = failure.getCause();
-        }
-        return failure;
     }
 }

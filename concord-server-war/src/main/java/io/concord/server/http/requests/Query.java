@@ -1,6 +1,9 @@
 package io.concord.server.http.requests;
 
 import io.concord.core.model.Escaped;
+import io.concord.core.model.InvalidValueException;
+import io.concord.core.model.Key;
+import io.concord.core.protocol.ErrorCode;
 import io.concord.core.protocol.QueryParameters;
 import io.concord.server.service.RequestFailure;
 import jakarta.servlet.http.HttpServletRequest;
@@ -99,11 +102,28 @@ public final class Query {
 
     public long number(String name, long otherwise) {
         var text = single(name).orElse(null);
+        return text == null
+                ? otherwise
+                : wholeNumber(text)
+                        .orElseThrow(() -> RequestFailure.invalid("query parameter '" + name + "' is '"
+                                + Escaped.text(text) + "'; it must be a 64-bit whole number"));
+    }
+
+    /** Returns the number in a parameter, a header or a segment of a path; empty unless it is a 64-bit whole number. */
+    public static Optional<Long> wholeNumber(String text) {
         try {
-            return text == null ? otherwise : Long.parseLong(text);
+            return Optional.of(Long.parseLong(text));
         } catch (NumberFormatException e) {
-            throw RequestFailure.invalid(
-                    "query parameter '" + name + "' is '" + Escaped.text(text) + "'; it must be a 64-bit whole number");
+            return Optional.empty();
+        }
+    }
+
+    /** Returns the key in a parameter or a path. Refuses an invalid one with the code {@code invalid-key}. */
+    public static Key key(String text) {
+        try {
+            return new Key(text);
+        } catch (InvalidValueException e) {
+            throw new RequestFailure(ErrorCode.INVALID_KEY, String.valueOf(e.getMessage()));
         }
     }
 

@@ -6,7 +6,6 @@ import io.concord.server.config.NodeConfig;
 import io.concord.server.http.admission.Wire;
 import io.concord.server.http.batch.ServletCalls;
 import io.concord.server.http.paths.RequestPath;
-import io.concord.server.http.problems.FailureMapper;
 import io.concord.server.http.requests.Accept;
 import io.concord.server.http.requests.Query;
 import io.concord.server.http.requests.Requests;
@@ -100,7 +99,7 @@ public class WatchEndpoint extends HttpFilter {
                 .whenComplete((done, failure) -> {
                     if (failure == null) {
                         call.succeeded(HttpServletResponse.SC_OK);
-                    } else if (FailureMapper.unwrapped(failure) instanceof CallerLeft) {
+                    } else if (RequestFailure.causeOf(failure) instanceof CallerLeft) {
                         call.succeeded(HttpServletResponse.SC_OK);
                         ServletCalls.complete(async);
                     } else {

@@ -1,10 +1,7 @@
 package io.concord.server.http.watches;
 
 import io.concord.core.model.Escaped;
-import io.concord.core.model.InvalidValueException;
-import io.concord.core.model.Key;
 import io.concord.core.model.Namespace;
-import io.concord.core.protocol.ErrorCode;
 import io.concord.core.protocol.Headers;
 import io.concord.core.protocol.QueryParameters;
 import io.concord.server.http.requests.Query;
@@ -66,15 +63,11 @@ final class WatchParameters {
             throw RequestFailure.invalid(
                     "give " + QueryParameters.KEY + "= or " + QueryParameters.PREFIX + "=, not both");
         }
-        try {
-            if (key.isPresent()) {
-                return new Selection.OneKey(new Key(key.get()));
-            }
-            var text = prefix.orElse("");
-            return new Selection.WithPrefix(text.isEmpty() ? text : new Key(text).text());
-        } catch (InvalidValueException e) {
-            throw new RequestFailure(ErrorCode.INVALID_KEY, String.valueOf(e.getMessage()));
+        if (key.isPresent()) {
+            return new Selection.OneKey(Query.key(key.get()));
         }
+        var text = prefix.orElse("");
+        return new Selection.WithPrefix(text.isEmpty() ? text : Query.key(text).text());
     }
 
     private Set<EventType> types() {
@@ -110,14 +103,9 @@ final class WatchParameters {
     }
 
     private static long number(String what, String text, long min) {
-        try {
-            var number = Long.parseLong(text);
-            if (number >= min && number < Long.MAX_VALUE) {
-                return number;
-            }
-        } catch (NumberFormatException e) {
-            // Refused below, like a number out of range.
-        }
-        throw RequestFailure.invalid(what + " is '" + Escaped.text(text) + "'; it must be a revision, at least " + min);
+        return Query.wholeNumber(text)
+                .filter(number -> number >= min && number < Long.MAX_VALUE)
+                .orElseThrow(() -> RequestFailure.invalid(
+                        what + " is '" + Escaped.text(text) + "'; it must be a revision, at least " + min));
     }
 }
