@@ -53,8 +53,11 @@ class DamageTest {
                         .as(where)
                         .singleElement()
                         .asString()
-                        .contains(Segment.name(7))
-                        .containsAnyOf("from entry " + (storage.lastIndex() + 1) + " on", "removed");
+                        .contains(Segment.name(7));
+                // If the whole file is removed, the log must end before its first entry.
+                assertThat(storage.reports().get(0))
+                        .as(where)
+                        .containsPattern(storage.lastIndex() == 6 ? "from entry 7 on|removed" : "from entry 8 on");
             } catch (StorageDamagedException e) {
                 requireAdvice(e, Segment.name(7), where);
             }
