@@ -18,7 +18,7 @@ public final class Futures {
         }
     }
 
-    /** Like {@link #complete}, but removes the exceptions in which stages have wrapped the failure. */
+    /** Like {@link #complete}, but passes on the {@linkplain Failures#cause cause} of a {@code CompletionException} or {@code ExecutionException}. */
     public static <T extends @Nullable Object> void completeUnwrapped(
             CompletableFuture<T> future, @Nullable T value, @Nullable Throwable failure) {
         complete(future, value, failure == null ? null : Failures.cause(failure));
@@ -38,7 +38,7 @@ public final class Futures {
             // The answer came first. It may be a lock, which only the caller can release.
             Thread.currentThread().interrupt();
         } catch (ExecutionException e) {
-            // The future keeps its failure.
+            // The caller gets this failure from the future.
         }
     }
 }

@@ -1,5 +1,6 @@
 /**
- * The types between the client and Concord's other parts: an embedded store, the supplier of a token, and the life cycle of a framework.
+ * The types between the client and Concord's other parts: an embedded store, the supplier of a token, the life cycle of a framework,
+ * and helpers for futures.
  * Applications do not use them directly, and they may change with each version.
  */
 @NullMarked

@@ -21,7 +21,7 @@ public final class NamedThreads implements ThreadFactory {
         return thread;
     }
 
-    /** Stops a pool after its waiting tasks have run, but waits for them no longer than this. */
+    /** Stops a pool and waits for its tasks. After {@code millis}, interrupts the running tasks and drops the others. */
     public static void stop(ExecutorService pool, long millis) {
         pool.shutdown();
         try {

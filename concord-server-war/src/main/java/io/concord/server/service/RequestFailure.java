@@ -23,7 +23,7 @@ public class RequestFailure extends RuntimeException {
         return new RequestFailure(ErrorCode.INVALID_REQUEST, message);
     }
 
-    /** Returns what made a stage fail, without the exceptions that stages wrap it in. */
+    /** Returns the failure of a stage, without any {@code CompletionException} or {@code ExecutionException} around it. */
     public static Throwable causeOf(Throwable thrown) {
         boolean wraps = thrown instanceof CompletionException || thrown instanceof ExecutionException;
         return wraps && thrown.getCause() != null ? causeOf(thrown.getCause()) : thrown;

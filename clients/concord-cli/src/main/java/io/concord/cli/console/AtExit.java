@@ -17,7 +17,7 @@ public final class AtExit {
         }
     }
 
-    /** Removes a shutdown hook, unless it runs already. */
+    /** Removes a shutdown hook, unless the JVM is already shutting down. */
     public static void remove(Thread hook) {
         try {
             Runtime.getRuntime().removeShutdownHook(hook);

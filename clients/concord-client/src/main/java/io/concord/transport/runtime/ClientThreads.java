@@ -135,7 +135,7 @@ public final class ClientThreads implements AutoCloseable {
         return task -> daemon(NAME_PREFIX + connection + "-" + purpose + "-" + number.incrementAndGet(), task);
     }
 
-    /** Returns a new daemon thread that inherits nothing from the thread of the application. */
+    /** Returns a new daemon thread that inherits neither the application's thread-local values nor its class loader. */
     public static Thread daemon(String name, Runnable task) {
         var thread = new Thread(null, task, name, 0, false);
         thread.setDaemon(true);

@@ -19,7 +19,7 @@ public final class Pools {
         return pool;
     }
 
-    /** Returns a timer with one thread. It forgets a cancelled task at once. */
+    /** Returns a timer with one thread. A cancelled task leaves its queue at once. */
     public static ScheduledThreadPoolExecutor timer(ThreadFactory factory) {
         var timer = new ScheduledThreadPoolExecutor(1, factory);
         timer.setRemoveOnCancelPolicy(true);

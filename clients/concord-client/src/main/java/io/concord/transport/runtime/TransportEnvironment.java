@@ -22,7 +22,7 @@ public record TransportEnvironment(
         Executor worker,
         Executor callbacks,
         Function<Failure, ? extends RuntimeException> exceptions) {
-    /** Reads {@link #nanoTime}. */
+    /** Returns the time of {@link #nanoTime}, in nanoseconds. */
     public long now() {
         return nanoTime.getAsLong();
     }

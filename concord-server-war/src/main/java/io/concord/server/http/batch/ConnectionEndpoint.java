@@ -39,6 +39,7 @@ public class ConnectionEndpoint extends CallServlet {
     private static final String VERSION = "13";
     private static final int KEY_BYTES = 16;
 
+    // Justification: field injection, because the container wants a servlet to have a constructor without parameters.
     @Inject
     @SuppressWarnings("serial")
     ConnectionCalls batches;

@@ -6,7 +6,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 
-/** A servlet that must override {@code service}, where it answers or refuses every method of HTTP itself. */
+/** A servlet that answers or refuses every HTTP method itself. A subclass must override {@code service}. */
 public abstract class AnyMethodServlet extends HttpServlet {
     private static final long serialVersionUID = 1L;
 

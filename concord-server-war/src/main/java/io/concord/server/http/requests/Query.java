@@ -109,7 +109,7 @@ public final class Query {
                                 + Escaped.text(text) + "'; it must be a 64-bit whole number"));
     }
 
-    /** Returns the number in a parameter, a header or a segment of a path; empty unless it is a 64-bit whole number. */
+    /** Parses a 64-bit whole number from a request. Returns empty for any other text. */
     public static Optional<Long> wholeNumber(String text) {
         try {
             return Optional.of(Long.parseLong(text));

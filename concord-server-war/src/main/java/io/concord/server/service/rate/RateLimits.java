@@ -47,7 +47,7 @@ public final class RateLimits {
      * Admits a request and returns the account that pays for its further cost.
      *
      * @param identity key of the account: equal identities share one
-     * @param reserve is asked only if nothing is left; returns the name of a second account of the identity, with the same limits
+     * @param reserve names a second account of the identity, with the same limits; called only if the first account is used up
      * @throws RateLimitedException if nothing is left; says when to retry
      */
     public Account admit(Object identity, Supplier<Optional<Object>> reserve) {

@@ -6,7 +6,7 @@ import java.nio.ByteBuffer;
 public final class Buffers {
     private Buffers() {}
 
-    /** Returns the bytes between the position and the limit. The position stays. */
+    /** Returns a copy of the bytes between the position and the limit. Does not move the buffer's position. */
     public static byte[] remaining(ByteBuffer buffer) {
         var bytes = new byte[buffer.remaining()];
         buffer.get(buffer.position(), bytes);

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
  */
 public final class FormatVersions {
     /**
-     * The table of this release. A released level never changes. To add a new version of a format, add a level that names it.
+     * The table of this release. A released level never changes. To add a new version of a format, add a level with that version.
      * The codec of the format then asks for the version to write, or gets the one it has read.
      */
     public static final FormatVersions CURRENT = new FormatVersions(List.of(

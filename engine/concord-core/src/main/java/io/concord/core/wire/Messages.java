@@ -5,15 +5,15 @@ import io.concord.core.format.FormatException;
 import io.concord.core.model.InvalidValueException;
 import java.util.function.Function;
 
-/** Reads messages that consist of values of the model. */
+/** Reads a binary message, such as a command or a reply, and reports invalid content as a {@link FormatException}. */
 public final class Messages {
     private Messages() {}
 
     /**
      * Reads the rest of the bytes as one message.
      *
-     * @param invalid the beginning of the error for a value that the model refuses, such as "reply holds an invalid value"
-     * @throws FormatException if the bytes are damaged, hold such a value, or go on after the message
+     * @param invalid begins the error message for an invalid key, namespace or other value, such as "reply holds an invalid value"
+     * @throws FormatException if the bytes are damaged, hold an invalid value, or continue after the message
      */
     public static <T> T read(ByteReader in, Function<ByteReader, T> format, String invalid) {
         try {

@@ -102,7 +102,7 @@ public final class DurableStorage implements RaftStorage, AutoCloseable {
         return files.wereMade();
     }
 
-    /** Returns sentences for the operator on what was cut off the log at start. It had never been synced, or acknowledged. */
+    /** Returns a message for the operator about each part of the log that the start cut off. These parts were never synced or acknowledged. */
     public List<String> reports() {
         return reports;
     }

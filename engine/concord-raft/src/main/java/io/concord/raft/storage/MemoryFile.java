@@ -12,7 +12,7 @@ public final class MemoryFile implements DiskFile {
     private byte[] bytes = new byte[0];
     private int size;
 
-    /** @param whenFull the message of a write beyond the limit */
+    /** @param whenFull the error message for a write beyond 1 GiB */
     public MemoryFile(String whenFull) {
         this.whenFull = whenFull;
     }

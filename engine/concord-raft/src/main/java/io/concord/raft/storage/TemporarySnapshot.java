@@ -2,7 +2,7 @@ package io.concord.raft.storage;
 
 import java.io.IOException;
 
-/** The file of a snapshot while it is written. The storage renames it when it is complete; otherwise the next start deletes it. */
+/** The temporary file of a snapshot that is being written. The storage renames a complete file, and the next start deletes any other. */
 abstract class TemporarySnapshot implements AutoCloseable {
     private static final long RESERVE_BYTES_MAX = 16 << 20;
 
@@ -26,7 +26,7 @@ abstract class TemporarySnapshot implements AutoCloseable {
         return temporaryName;
     }
 
-    /** @throws IOException if this number of bytes does not fit on the disk beside the reserve */
+    /** @throws IOException if writing this number of bytes would leave less than {@link #reserveBytes} free */
     final void requireSpace(long bytes) throws IOException {
         if (disk.freeBytes() - bytes < reserveBytes) {
             throw new IOException("it would leave less than " + reserveBytes + " bytes of the disk for the log");
@@ -42,7 +42,7 @@ abstract class TemporarySnapshot implements AutoCloseable {
         }
     }
 
-    /** Gives up and deletes the file at once. */
+    /** Abandons the snapshot, and deletes its file at once. */
     public void discard() {
         close();
         try {

@@ -93,7 +93,7 @@ public final class PemAuthority {
         }
     }
 
-    /** Returns a key or a certificate in the format PEM (RFC 7468). */
+    /** Returns a key or a certificate in PEM format (RFC 7468). */
     static String block(String label, byte[] content) {
         var lines = Base64.getMimeEncoder(LINE_LENGTH, new byte[] {'\n'}).encodeToString(content);
         return "-----BEGIN " + label + "-----\n" + lines + "\n-----END " + label + "-----\n";
