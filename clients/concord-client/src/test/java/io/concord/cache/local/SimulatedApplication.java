@@ -22,7 +22,9 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 import javax.cache.configuration.MutableConfiguration;
+import org.jspecify.annotations.Nullable;
 
 /** Instances with real cache managers that cache the versions of a few rows. Records each call that returns an old version. */
 final class SimulatedApplication {
@@ -50,9 +52,27 @@ final class SimulatedApplication {
         /** The version of a put that is not in the log yet, or 0. Puts must reach the cache in the order of the database. */
         private long lockedBy;
 
+        /** The row from whose cached value this one's is built; null if a load reads the database. */
+        private @Nullable Row source;
+
+        /** The rows that a transaction evicts together with this one. */
+        private final List<Row> derived = new ArrayList<>();
+
         Row(String cache, String key) {
             this.cache = cache;
             this.key = key;
+        }
+
+        /** Returns a row of another cache, whose load reads this row through its cache. */
+        Row derive(String otherCache) {
+            var row = new Row(otherCache, key);
+            row.source = this;
+            derived.add(row);
+            return row;
+        }
+
+        private long floor() {
+            return source == null ? floor : source.floor();
         }
 
         String cache() {
@@ -87,12 +107,15 @@ final class SimulatedApplication {
     /** Whether transactions block their keys before the commit, as those of Hibernate do. */
     boolean blocks;
 
+    /** Whether the values of the next caches have their keys as tags. */
+    boolean hasTags = true;
+
     /** Creates the managers of the next instances. */
     SimulatedManagers managers = MANAGERS;
 
     private record Load(long stamp, CompletableFuture<Object> value) {}
 
-    private record Policy(Values values) implements ResultPolicy {
+    private record Policy(Values values, boolean hasTags) implements ResultPolicy {
         @Override
         public Optional<ResultMode> mode() {
             return Optional.of(new ResultMode(values, OnUnavailable.MISS));
@@ -100,7 +123,7 @@ final class SimulatedApplication {
 
         @Override
         public Set<String> tags(Object key, Object value) {
-            return Set.of(key.toString());
+            return hasTags ? Set.of(key.toString()) : Set.of();
         }
 
         @Override
@@ -144,7 +167,7 @@ final class SimulatedApplication {
             return open.computeIfAbsent(
                     row.cache,
                     name -> ((ConcordCache<?, ?>) manager.createCache(name, new MutableConfiguration<>()))
-                            .results(new Policy(values)));
+                            .results(new Policy(values, hasTags)));
         }
 
         /** The next call opens the cache again. */
@@ -158,20 +181,21 @@ final class SimulatedApplication {
             if (connection.isPaused()) {
                 return;
             }
-            long floor = row.floor;
+            hits += read(row).toCompletableFuture().isDone() ? 1 : 0;
+        }
+
+        private CompletionStage<Object> read(Row row) {
+            long floor = row.floor();
             var call = values == Values.SHARED || world.random.nextBoolean()
                     ? get(row, results(row))
                     : getSynchronized(row, results(row));
-            hits += call.thenAccept(version -> {
-                                if ((Long) version < floor) {
-                                    oldValues.add(row.cache + "/" + row.key + " is " + version + ", not " + floor
-                                            + ", at " + world.now + " ms");
-                                }
-                            })
-                            .toCompletableFuture()
-                            .isDone()
-                    ? 1
-                    : 0;
+            return call.thenApply(version -> {
+                if ((Long) version < floor) {
+                    oldValues.add(
+                            row.cache + "/" + row.key + " is " + version + ", not " + floor + ", at " + world.now + " ms");
+                }
+                return version;
+            });
         }
 
         private CompletionStage<Object> get(Row row, CachedResults results) {
@@ -209,14 +233,14 @@ final class SimulatedApplication {
         }
 
         private CompletionStage<Object> load(Row row, long stamp) {
-            long version = row.version;
+            var version = row.source == null ? CompletableFuture.<Object>completedFuture(row.version) : read(row.source);
             var value = new CompletableFuture<Object>();
             loads++;
             row.loads++;
             lastLoads.put(row, new Load(stamp, value));
             connection.later(
                     world.random.nextInt(world.random.nextDouble() < 2 * world.trouble ? 4_000 : 30),
-                    () -> value.complete(version));
+                    () -> version.thenAccept(value::complete));
             return value;
         }
 
@@ -242,7 +266,9 @@ final class SimulatedApplication {
                 transaction.open().changes(ChangeSet::blocking);
             }
             var context = new CallContext.Fixed(transaction, OptionalLong.empty(), null, false, false);
-            transaction.write(false, () -> results(row).in(context).evict(row.key), sent -> {});
+            Stream.concat(Stream.of(row), row.derived.stream())
+                    .forEach(each ->
+                            transaction.write(false, () -> results(each).in(context).evict(each.key), sent -> {}));
             transaction.beforeCommit();
             return transaction;
         }

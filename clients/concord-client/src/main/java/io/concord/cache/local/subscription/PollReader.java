@@ -103,6 +103,10 @@ public final class PollReader {
         return lastTick;
     }
 
+    long lastTick() {
+        return lastTick;
+    }
+
     /** Returns the stamp for a load that has all invalidations up to a position. It includes no tick behind a later stamp of the log. */
     long stampAt(Position position) {
         return lastTick != 0 && connection.clusterStamp(lastTick) > position.stamp()

@@ -368,12 +368,18 @@ public final class SubscriberState {
     private void apply(Sent sent, PollResponse answer, boolean isComplete, long nowNanos) {
         var shared = sent.lease();
         var named = Set.copyOf(shared == null ? sent.caches() : List.of());
+        long tickBefore = reader.lastTick();
         boolean hasChanges = reader.apply(
                 answer,
                 cache -> isComplete && (shared == null ? named.contains(cache) : cache.lease == shared),
                 isComplete && (shared != null || lease == null));
         appliedChanges += hasChanges && shared != null ? 1 : 0;
         if (shared == null) {
+            if (lease != null
+                    && reader.lastTick() != tickBefore
+                    && safeguards.contains(SubscriberSafeguard.STAMP_OF_ALL_CACHES)) {
+                lease.stayBelow(reader.lastTick(), answer.position());
+            }
             for (var cache : sent.caches()) {
                 reader.applyIfClosed(cache, answer);
                 caughtUp(cache, sent, answer.position(), nowNanos);
@@ -409,7 +415,7 @@ public final class SubscriberState {
 
     private void advance() {
         if (lease != null) {
-            lease.stamp = Math.max(lease.stamp, reader.stampAt(lease.position));
+            lease.advance(reader.stampAt(lease.position));
         }
     }
 

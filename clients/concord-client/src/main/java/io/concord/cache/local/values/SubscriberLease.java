@@ -1,6 +1,8 @@
 package io.concord.cache.local.values;
 
 import io.concord.core.operation.Position;
+import java.util.ArrayDeque;
+import java.util.Queue;
 
 /**
  * The time until which a client may answer from its local caches without asking the cluster. All its subscribed caches share this
@@ -19,10 +21,31 @@ public final class SubscriberLease {
     /** The term of the leader that has granted the lease. */
     public long term;
 
+    /** The ticks of answers that only some caches have applied, oldest first. */
+    private final Queue<Ahead> ahead = new ArrayDeque<>();
+
     private volatile long endNanos = NONE;
+
+    private record Ahead(long tick, Position position) {}
 
     public SubscriberLease(Position position) {
         this.position = position;
+    }
+
+    /**
+     * Keeps the {@link #stamp} below a tick until all subscribed caches have reached the position of that tick's answer. Otherwise a
+     * load of a cache that is ahead could store a result which it has built from a stale value of another cache.
+     */
+    public void stayBelow(long tick, Position until) {
+        ahead.add(new Ahead(tick, until));
+    }
+
+    /** Raises the {@link #stamp} as far as {@link #stayBelow} allows. */
+    public void advance(long wanted) {
+        while (!ahead.isEmpty() && !position.isBehind(ahead.element().position())) {
+            ahead.remove();
+        }
+        stamp = Math.max(stamp, ahead.isEmpty() ? wanted : Math.min(wanted, ahead.element().tick() - 1));
     }
 
     public boolean isValid(long nowNanos) {

@@ -12,6 +12,8 @@ public enum SubscriberSafeguard {
     ONLY_NEWER_ANSWERS,
     /** An invalidation that arrives after this instance's put removes that value, even if it has an older stamp. */
     LATE_ANSWERS_DROP_PUTS,
+    /** A cache that catches up alone does not raise the stamp of loads before the subscribed caches have the same invalidations. */
+    STAMP_OF_ALL_CACHES,
     /** A block replaces the notice after a commit only while the writer has a lease from the leader that has the block. */
     NOTICE_AFTER_LOST_BLOCK,
     /** A writer near the leader waits for a notice after its commit, so that the other instances store their next load. */
