@@ -53,6 +53,55 @@ class FarWriterSimulationTest {
         assertThat(stage.await(stage.writer.commit(stage.row, transaction))).isBetween(1_400L, 3_000L);
     }
 
+    enum Ending {
+        COMMIT,
+        ROLLBACK,
+        /** The block lacks a key, so a notice follows it. */
+        COMMIT_WITH_FURTHER_KEY
+    }
+
+    static Stream<Arguments> endings() {
+        return Stream.of(Ending.values()).flatMap(ending -> Stream.of(Arguments.of(ending, false), Arguments.of(ending, true)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("endings")
+    void a_dead_instance_keeps_no_other_one_from_caching_the_key(Ending ending, boolean isBusy) {
+        var stage = new Stage(Bug.NONE);
+        var third = stage.thirdInstance();
+        var transaction = stage.begin(isBusy, 0);
+        third.connection.pause(Integer.MAX_VALUE);
+        stage.await(transaction.announce());
+
+        if (ending == Ending.COMMIT_WITH_FURTHER_KEY) {
+            stage.writer.evict(new Row(stage.row.cache(), "further"), transaction);
+        }
+        var ended = ending == Ending.ROLLBACK
+                ? transaction.end(CacheTransaction.Outcome.ROLLED_BACK, part -> {})
+                : stage.writer.commit(stage.row, transaction);
+        // A load takes up to 30 ms, and the first one after the end of the block is stored.
+        stage.world.run(ROUND_TRIP_MILLIS + 80);
+        long loads = stage.row.loads;
+
+        assertThat(stage.await(ended)).isGreaterThan(1_000);
+        stage.assertFreshHits();
+        assertThat(stage.row.loads).isEqualTo(loads);
+    }
+
+    @Test
+    void a_block_that_is_resent_to_the_next_leader_after_its_end_ends_there_too() {
+        var stage = new Stage(Bug.NONE);
+        var third = stage.thirdInstance();
+        third.connection.pause(1_000);
+        var transaction = stage.begin(false, 0);
+        stage.await(transaction.announce());
+        stage.world.after(300, stage.application.members::restartLeader);
+
+        stage.await(stage.writer.commit(stage.row, transaction));
+
+        stage.assertFreshHits();
+    }
+
     static Stream<Arguments> safeguards() {
         return Stream.of(
                 safeguard(Bug.GUARD_WITHOUT_KEYS, Stage::writerDiesBeforeItsBlockArrives),
@@ -128,6 +177,7 @@ class FarWriterSimulationTest {
         stage.reads = false;
         var transaction = stage.begin(false, 0);
         stage.await(transaction.announce());
+        stage.world.run(2 * ROUND_TRIP_MILLIS);
         stage.await(stage.writer.commit(stage.row, transaction));
         long before = stage.row.loads;
 
@@ -148,6 +198,7 @@ class FarWriterSimulationTest {
         stage.reads = false;
         var transaction = stage.begin(false, 0);
         stage.await(transaction.announce());
+        stage.world.run(2 * ROUND_TRIP_MILLIS);
         stage.await(stage.writer.commit(stage.row, transaction));
         long before = stage.row.loads;
 
@@ -193,6 +244,13 @@ class FarWriterSimulationTest {
                 await(writer.change(row, Change.EVICT));
             }
             world.run(200);
+        }
+
+        Instance thirdInstance() {
+            var third = application.new Instance(Values.LOCAL, EnumSet.allOf(SubscriberSafeguard.class));
+            third.call(row);
+            world.run(600);
+            return third;
         }
 
         CacheTransaction begin(boolean isBusy, long lateBlockMillis) {

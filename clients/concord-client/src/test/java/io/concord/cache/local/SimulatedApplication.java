@@ -22,7 +22,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.stream.Stream;
 import javax.cache.configuration.MutableConfiguration;
 import org.jspecify.annotations.Nullable;
 
@@ -265,12 +264,15 @@ final class SimulatedApplication {
             if (blocks) {
                 transaction.open().changes(ChangeSet::blocking);
             }
-            var context = new CallContext.Fixed(transaction, OptionalLong.empty(), null, false, false);
-            Stream.concat(Stream.of(row), row.derived.stream())
-                    .forEach(each ->
-                            transaction.write(false, () -> results(each).in(context).evict(each.key), sent -> {}));
+            evict(row, transaction);
+            row.derived.forEach(each -> evict(each, transaction));
             transaction.beforeCommit();
             return transaction;
+        }
+
+        void evict(Row row, CacheTransaction transaction) {
+            var context = new CallContext.Fixed(transaction, OptionalLong.empty(), null, false, false);
+            transaction.write(false, () -> results(row).in(context).evict(row.key), sent -> {});
         }
 
         /** Changes the row in the database, and completes when the transaction has returned. */

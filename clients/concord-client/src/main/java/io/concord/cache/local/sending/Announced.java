@@ -1,6 +1,7 @@
 package io.concord.cache.local.sending;
 
 import io.concord.cache.backend.Relay;
+import io.concord.cache.backend.Stages;
 import io.concord.cache.local.subscription.SubscriberState;
 import io.concord.cache.local.values.LeasedValues;
 import io.concord.core.operation.Notice;
@@ -38,6 +39,7 @@ public final class Announced implements Relay.Announcement {
     private final boolean awaits;
     private final Outbox outbox;
     private volatile Runnable cancelExpiry = () -> {};
+    private volatile boolean endsAtOnce;
 
     // Guarded by this.
     /** Completes as {@link PendingNotice#confirmed} does, for the last notice. */
@@ -46,7 +48,6 @@ public final class Announced implements Relay.Announcement {
     private CompletableFuture<Long> arrived = last;
     private long sentNanos;
     private boolean hasEnded;
-    private boolean endsAtOnce;
 
     /** @param awaits whether the leader answers only after the other instances have confirmed the announcement */
     Announced(long number, NoticeKeys keys, NoticeKeys onCrash, boolean awaits, Outbox outbox) {
@@ -112,7 +113,7 @@ public final class Announced implements Relay.Announcement {
     }
 
     /** Completes with the {@link #term}. */
-    private synchronized CompletableFuture<Long> whenAnswered() {
+    synchronized CompletableFuture<Long> whenAnswered() {
         return last.exceptionally(failure -> Outbox.REFUSED);
     }
 
@@ -121,11 +122,28 @@ public final class Announced implements Relay.Announcement {
         return arrived;
     }
 
-    /** Stops repeating the announcement. Completes when no request has it any more, so that its end cannot overtake it. */
-    synchronized CompletableFuture<?> stop() {
+    /**
+     * Stops repeating the announcement, and completes when its end may leave. The end follows the answer, so that it cannot overtake the
+     * announcement. But the answer to a block waits for the slowest instance, and no instance stores the keys until the end. So that end
+     * leaves at once, and again after the answer, because a resent block can have reached another leader.
+     */
+    CompletableFuture<?> stop() {
         cancelExpiry.run();
-        hasEnded = true;
-        return whenAnswered();
+        CompletableFuture<Long> answered;
+        synchronized (this) {
+            hasEnded = true;
+            answered = whenAnswered();
+        }
+        if (!awaits || answered.isDone()) {
+            return answered;
+        }
+        answered.thenRun(() -> outbox.end(notice.announcement(), expiryNanos()));
+        return Stages.DONE;
+    }
+
+    /** Returns the time after which no leader can have the announcement. */
+    private synchronized long expiryNanos() {
+        return sentNanos + 2 * OPEN_NANOS_MAX;
     }
 
     /** Sends the end with a notice, or alone if that notice fails. Call it after {@link #stop} has completed. */
@@ -140,14 +158,8 @@ public final class Announced implements Relay.Announcement {
 
     /** Sends the end without a notice. Call it after {@link #stop} has completed. */
     void end() {
-        long expiry;
-        boolean atOnce;
-        synchronized (this) {
-            expiry = sentNanos + 2 * OPEN_NANOS_MAX;
-            atOnce = endsAtOnce;
-        }
-        outbox.end(notice.announcement(), expiry);
-        if (atOnce) {
+        outbox.end(notice.announcement(), expiryNanos());
+        if (endsAtOnce) {
             outbox.sendEnds();
         }
     }

@@ -201,7 +201,7 @@ public final class Outbox {
         sendNext();
     }
 
-    /** Lets the end of an announcement travel with the next request. Call it only when no request has that announcement. */
+    /** Lets the end of an announcement travel with the next request. */
     void end(long announcement, long expiryNanos) {
         end(Map.of(announcement, expiryNanos), GATHER_NANOS);
     }
