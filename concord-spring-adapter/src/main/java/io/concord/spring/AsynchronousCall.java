@@ -218,6 +218,11 @@ class AsynchronousCall extends MethodCall {
     }
 
     @Override
+    final boolean hasOwnTransaction() {
+        return joined != null || super.hasOwnTransaction();
+    }
+
+    @Override
     final boolean mayBlock() {
         return method().isOfAsync;
     }

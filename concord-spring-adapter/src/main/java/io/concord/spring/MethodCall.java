@@ -292,6 +292,11 @@ class MethodCall implements MethodChanges.Call, CallContext, DatabaseSession.Sou
         return transaction != null ? transaction : changes;
     }
 
+    /** Returns whether the {@link #transaction} can differ from that of the thread. */
+    boolean hasOwnTransaction() {
+        return changes != null;
+    }
+
     @Override
     public final @Nullable DatabaseSession session() {
         return isOnCallersThread() ? DatabaseWork.session() : null;

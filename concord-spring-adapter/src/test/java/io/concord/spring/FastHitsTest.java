@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -11,6 +12,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.annotation.CacheConfig;
@@ -142,6 +145,37 @@ class FastHitsTest {
         assertFast(id -> shop.misleading("alice", id));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"prices", "stock"})
+    void the_eviction_in_the_transaction_of_another_thread_leaves_hits_fast(String evicted) {
+        var other = instance.cache(evicted);
+
+        instance.transactions().executeWithoutResult(status -> {
+            other.evict(5);
+
+            CompletableFuture.runAsync(() -> {
+                        assertFast(shop::price);
+                        instance.transactions().executeWithoutResult(own -> assertFastHit(shop::price));
+                    })
+                    .join();
+        });
+    }
+
+    @Test
+    void the_callers_own_transaction_hides_only_the_cache_that_it_has_changed() {
+        var stock = instance.cache("stock");
+        cache.put(6, "cached");
+        shop.price(new Article());
+
+        instance.transactions().executeWithoutResult(status -> {
+            stock.evict(6);
+            assertFastHit(shop::price);
+
+            cache.evict(6);
+            assertThat(shop.price(6)).isEqualTo("loaded");
+        });
+    }
+
     @Test
     void overloaded_methods_have_their_own_keys() {
         cache.put(1, "plain");
@@ -207,8 +241,13 @@ class FastHitsTest {
         var loaded = method.apply(missed);
         assertThat(missed.wasIntercepted).isTrue();
 
+        assertThat(assertFastHit(method)).isEqualTo(loaded);
+    }
+
+    private static Object assertFastHit(Function<Article, Object> method) {
         var found = new Article();
-        assertThat(method.apply(found)).isEqualTo(loaded);
+        var value = method.apply(found);
         assertThat(found.wasIntercepted).isFalse();
+        return value;
     }
 }

@@ -16,6 +16,7 @@ import org.springframework.cache.interceptor.AbstractCacheResolver;
 import org.springframework.cache.interceptor.CacheOperationInvocationContext;
 import org.springframework.cache.interceptor.CacheResolver;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /**
  * Two instances of an application, with a shared cache and a simulated database. The ids below {@code KEYS} change, the next
@@ -30,15 +31,22 @@ final class Application {
     enum Work {
         HITS,
         HITS_BY_EXPRESSION,
+        /** The first caller keeps evicting from another cache in transactions. */
+        HITS_BESIDE_WRITER,
         MISSES,
         RARE_CHANGES,
-        POPULAR_CHANGES
+        POPULAR_CHANGES;
+
+        boolean onlyHits() {
+            return this == HITS || this == HITS_BY_EXPRESSION || this == HITS_BESIDE_WRITER;
+        }
     }
 
     private final String name;
     private final AtomicIntegerArray storedVersions = new AtomicIntegerArray(KEYS);
     private final AtomicIntegerArray evictedVersions = new AtomicIntegerArray(KEYS);
     private final AtomicLong unusedId = new AtomicLong(2 * KEYS);
+    private final TransactionTemplate transactions = new TransactionTemplate(new SimulatedTransactions());
     private final List<Catalogue> instances;
 
     Application(String name, Supplier<CacheManager> managers) {
@@ -64,14 +72,15 @@ final class Application {
         return name;
     }
 
-    /** The misses have a cache of their own, so that they push nothing out of a near cache. */
+    /** The misses and the orders have a cache of their own, so that they push nothing out of a near cache. */
     private record Names(CacheManager manager, List<String> known, List<String> misses) implements CachingConfigurer {
         @Override
         public CacheResolver cacheResolver() {
             return new AbstractCacheResolver(manager) {
                 @Override
                 protected List<String> getCacheNames(CacheOperationInvocationContext<?> call) {
-                    return call.getArgs()[0] instanceof Long id && !isReadOnce(id) ? known : misses;
+                    boolean isOrder = call.getOperation().getCacheNames().contains("orders");
+                    return !isOrder && call.getArgs()[0] instanceof Long id && !isReadOnce(id) ? known : misses;
                 }
             };
         }
@@ -121,6 +130,8 @@ final class Application {
                 int id = KEYS + random.nextInt(KEYS);
                 yield catalogue.findByExpression(id).id() == id;
             }
+            case HITS_BESIDE_WRITER ->
+                caller == 0 ? write(catalogue, random.nextInt(KEYS)) : read(catalogue, KEYS + random.nextInt(KEYS));
             case MISSES -> read(catalogue, unusedId.getAndIncrement());
             case RARE_CHANGES ->
                 random.nextInt(1_000) == 0 ? change(catalogue, random.nextInt(KEYS)) : read(catalogue, popularId());
@@ -141,6 +152,15 @@ final class Application {
             throw new IllegalStateException(name + " returned product " + product.id() + " instead of " + id);
         }
         return product.version() >= oldestAllowed;
+    }
+
+    /** Evicts an order, and keeps the transaction open for ten more queries. */
+    private boolean write(Catalogue catalogue, long id) {
+        transactions.executeWithoutResult(status -> {
+            catalogue.ordered(id);
+            LockSupport.parkNanos(10 * QUERY_NANOS);
+        });
+        return true;
     }
 
     private boolean change(Catalogue catalogue, int id) {

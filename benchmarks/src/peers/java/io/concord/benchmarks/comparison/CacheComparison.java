@@ -13,6 +13,7 @@ public final class CacheComparison {
             new Workload("hits", Work.HITS, 16),
             new Workload("hits, 1 caller", Work.HITS, 1),
             new Workload("hits, `key = \"#id\"`", Work.HITS_BY_EXPRESSION, 16),
+            new Workload("hits beside a writer's transactions", Work.HITS_BESIDE_WRITER, 17),
             new Workload("1 call in 1,000 changes a row", Work.RARE_CHANGES, 16),
             new Workload("1 in 100 changes a popular row", Work.POPULAR_CHANGES, 16),
             new Workload("misses", Work.MISSES, 16),
@@ -48,7 +49,7 @@ public final class CacheComparison {
                 WORKLOADS,
                 workload -> trials(
                         workload,
-                        workload.work() == Work.HITS || workload.work() == Work.HITS_BY_EXPRESSION ? all : shared),
+                        workload.work().onlyHits() ? all : shared),
                 table);
         table.print();
         System.out.println(

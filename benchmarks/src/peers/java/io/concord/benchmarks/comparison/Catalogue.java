@@ -49,4 +49,9 @@ public class Catalogue {
     public void changed(long id) {
         // The annotation does the work.
     }
+
+    @CacheEvict("orders")
+    public void ordered(long id) {
+        // The annotation does the work.
+    }
 }

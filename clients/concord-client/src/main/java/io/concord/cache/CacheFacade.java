@@ -163,7 +163,7 @@ final class CacheFacade implements EngineCache {
     /** A transaction with changes of its own may keep its load from the cache, so it leaves the refresh to the next caller. */
     @Override
     public @Nullable RunningRefresh claimRefresh(Object key) {
-        var claim = !refreshes() || TransactionalCall.hasPrivateState(call)
+        var claim = !refreshes() || ChangeSet.hasPrivateState(call, state())
                 ? null
                 : cache.values().claimRefresh(key);
         return claim == null
@@ -196,7 +196,7 @@ final class CacheFacade implements EngineCache {
     }
 
     private @Nullable Object readFromMemory(Object key, @Nullable Object ifAbsent) {
-        return TransactionalCall.hasPrivateState(call) ? null : values().readFromMemory(key, call, ifAbsent);
+        return ChangeSet.hasPrivateState(call, state()) ? null : values().readFromMemory(key, call, ifAbsent);
     }
 
     private boolean hasSessionLoads() {
@@ -260,7 +260,7 @@ final class CacheFacade implements EngineCache {
     @Override
     public Object get(Object key, Supplier<Object> loader) {
         var values = values();
-        var value = TransactionalCall.hasPrivateState(call) ? null : values.readBeforeLoad(key, call, ABSENT);
+        var value = ChangeSet.hasPrivateState(call, state()) ? null : values.readBeforeLoad(key, call, ABSENT);
         if (value == ABSENT) {
             value = hasSessionLoads() ? null : loadAlone(values.slotToLoad(key, steps(), call), loader);
         }

@@ -40,6 +40,9 @@ public final class CacheState implements OwnWrites {
     /** Keys whose last value could not be stored. */
     final Set<Scope> unstored = ConcurrentHashMap.newKeySet();
 
+    /** Counts the open transactions with changes or loads of this cache that only they may see. */
+    final AtomicInteger privateTransactions = new AtomicInteger();
+
     /** Learns of each change before it starts. */
     volatile Consumer<Scope> changeListener = scope -> {};
 
@@ -110,6 +113,11 @@ public final class CacheState implements OwnWrites {
     @Override
     public boolean isApplied(Scope scope) {
         return !awaitedByReads.concern(scope) && failed.isEmpty();
+    }
+
+    @Override
+    public boolean hasPrivateState() {
+        return ChangeSet.hasPrivateState(policy, this);
     }
 
     boolean hasUnsent() {

@@ -4,12 +4,12 @@ import io.concord.cache.CacheChange.AfterRollback;
 import io.concord.cache.adapter.ChangedCaches;
 import io.concord.cache.backend.Backend.EntrySlot;
 import io.concord.cache.backend.Backend.Held;
-import io.concord.cache.backend.PrivateChanges;
 import io.concord.cache.backend.Relay;
 import io.concord.cache.backend.Scope;
 import io.concord.cache.backend.Stages;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CacheTransaction.Outcome;
+import io.concord.jcache.api.CallContext;
 import io.concord.jcache.api.ResultPolicy;
 import io.concord.spi.Futures;
 import java.util.ArrayList;
@@ -49,6 +49,10 @@ public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches 
 
     private final Map<Loaded, Load> privateLoads = new HashMap<>();
     private final Set<CacheState> privatelyChanged = new HashSet<>();
+
+    /** The caches with private changes or private loads. A hit reads it without the lock. */
+    private volatile Set<CacheState> withPrivateState = Set.of();
+
     private volatile Announcements announcements;
 
     /** The changes that the next announcement includes, although the set does not have them yet. */
@@ -57,7 +61,6 @@ public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches 
     private CommitWait commitWait = CommitWait.NONE;
 
     private boolean hasAnnounced;
-    private boolean hasPrivateState;
     private boolean isSettled = true;
 
     private record Target(CacheState cache, Scope scope) {}
@@ -100,11 +103,26 @@ public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches 
         return (ChangeSet) transaction.open().changes(ChangeSet::new);
     }
 
-    /** Looks into the transaction, and into the one around it. */
-    static Own ownState(@Nullable CacheTransaction transaction, CacheState cache, EntrySlot slot) {
+    /** Returns whether the call's transaction may know better than the cache, so that a read must ask for its {@link #ownState}. */
+    static boolean hasPrivateState(CallContext call, CacheState cache) {
+        for (var each = transactionOfRead(call, cache); each != null; each = each.outer()) {
+            if (each.changes() instanceof ChangeSet set && set.withPrivateState.contains(cache)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** A read searches its transaction only while any transaction has private state in its cache. */
+    private static @Nullable CacheTransaction transactionOfRead(CallContext call, CacheState cache) {
+        return cache.privateTransactions.get() == 0 ? null : call.transaction();
+    }
+
+    /** Looks into the call's transaction, and into the one around it. */
+    static Own ownState(CallContext call, CacheState cache, EntrySlot slot) {
         Load load = null;
         Own changed = Own.NOTHING;
-        for (var each = transaction; each != null; each = each.outer()) {
+        for (var each = transactionOfRead(call, cache); each != null; each = each.outer()) {
             var own = each.changes() instanceof ChangeSet set ? set.ownState(cache, slot) : Own.NOTHING;
             load = load == null ? own.load() : load;
             changed = changed.isChanged() ? changed : own;
@@ -129,7 +147,7 @@ public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches 
     }
 
     private synchronized Own ownState(CacheState cache, EntrySlot slot) {
-        if (!hasPrivateState) {
+        if (!withPrivateState.contains(cache)) {
             return Own.NOTHING;
         }
         var load = privateLoads.get(new Loaded(cache, slot.identity()));
@@ -179,7 +197,7 @@ public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches 
         isSettled = false;
         if (change.isPrivate) {
             privatelyChanged.add(change.cache);
-            notePrivateState();
+            notePrivateState(change.cache);
         }
     }
 
@@ -234,7 +252,7 @@ public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches 
         }
         var loaded = new Loaded(cache, slot.identity());
         privateLoads.put(loaded, load);
-        notePrivateState();
+        notePrivateState(cache);
         return () -> forget(loaded, load);
     }
 
@@ -242,10 +260,12 @@ public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches 
         privateLoads.remove(loaded, load);
     }
 
-    private void notePrivateState() {
-        if (!hasPrivateState) {
-            hasPrivateState = true;
-            PrivateChanges.begin();
+    private void notePrivateState(CacheState cache) {
+        if (!withPrivateState.contains(cache)) {
+            var all = new HashSet<>(withPrivateState);
+            all.add(cache);
+            withPrivateState = all;
+            cache.privateTransactions.incrementAndGet();
         }
     }
 
@@ -253,10 +273,8 @@ public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches 
         changes.values().forEach(change -> change.isPrivate = false);
         privateLoads.clear();
         privatelyChanged.clear();
-        if (hasPrivateState) {
-            hasPrivateState = false;
-            PrivateChanges.end();
-        }
+        withPrivateState.forEach(cache -> cache.privateTransactions.decrementAndGet());
+        withPrivateState = Set.of();
     }
 
     @Override

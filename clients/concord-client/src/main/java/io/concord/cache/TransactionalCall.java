@@ -9,7 +9,6 @@ import io.concord.cache.backend.Backend.Held;
 import io.concord.cache.backend.Backend.LoadOwner;
 import io.concord.cache.backend.Backend.Put;
 import io.concord.cache.backend.Backend.ReadResult;
-import io.concord.cache.backend.PrivateChanges;
 import io.concord.cache.backend.Retention;
 import io.concord.cache.backend.Scope;
 import io.concord.cache.backend.Stages;
@@ -61,18 +60,8 @@ public record TransactionalCall(
                 session == null ? () -> null : () -> session);
     }
 
-    /** Returns whether the call's transaction may know better than the cache, so that a read must use a slot. */
-    public static boolean hasPrivateState(CallContext call) {
-        var transaction = transactionOfRead(call);
-        return transaction != null && (transaction.changes() != null || transaction.outer() != null);
-    }
-
-    private static @Nullable CacheTransaction transactionOfRead(CallContext call) {
-        return PrivateChanges.exist() ? call.transaction() : null;
-    }
-
     ChangeSet.Own ownState(EntrySlot slot) {
-        return ChangeSet.ownState(transactionOfRead(call), cache, slot);
+        return ChangeSet.ownState(call, cache, slot);
     }
 
     public CompletionStage<ReadResult> read(EntrySlot slot) {

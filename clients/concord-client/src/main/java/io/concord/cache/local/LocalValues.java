@@ -5,7 +5,6 @@ import io.concord.cache.backend.Backend.EntrySlot;
 import io.concord.cache.backend.Backend.FillResult;
 import io.concord.cache.backend.Caller;
 import io.concord.cache.backend.OwnWrites;
-import io.concord.cache.backend.PrivateChanges;
 import io.concord.cache.backend.Scope;
 import io.concord.cache.backend.ValueStore;
 import io.concord.cache.local.values.LeasedValues;
@@ -72,7 +71,7 @@ public final class LocalValues implements ValueStore, LocalHits {
 
     @Override
     public @Nullable Object find(Object key) {
-        return PrivateChanges.exist() ? null : find(key, null, refreshNanos);
+        return writes.hasPrivateState() ? null : find(key, null, refreshNanos);
     }
 
     private @Nullable Object find(Object key, @Nullable Object ifAbsent, long refreshAfterNanos) {
