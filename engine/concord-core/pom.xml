@@ -45,6 +45,7 @@
               <skip>false</skip>
               <includes>
                 <include>io/concord/core/linearizability/**</include>
+                <include>io/concord/core/Rewrite*</include>
                 <include>io/concord/core/Seed*</include>
                 <include>META-INF/services/**</include>
                 <include>junit-platform.properties</include>

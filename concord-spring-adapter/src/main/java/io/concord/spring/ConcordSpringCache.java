@@ -134,7 +134,8 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
     @Override
     protected @Nullable Object lookup(Object key) {
         var call = MethodCall.current();
-        boolean isPlain = call == null ? FollowedLoads.current() == null : !call.ignoresHits() && !call.hasOwnTransaction();
+        boolean isPlain =
+                call == null ? FollowedLoads.current() == null : !call.ignoresHits() && !call.hasOwnTransaction();
         var hit = isPlain && hasPlainHits ? calls.find(key) : null;
         if (hit != null) {
             return hit;

@@ -45,12 +45,7 @@ public final class CacheComparison {
         }
         var table =
                 new Table("calls a second", all.stream().map(Application::name).toList());
-        turns.measure(
-                WORKLOADS,
-                workload -> trials(
-                        workload,
-                        workload.work().onlyHits() ? all : shared),
-                table);
+        turns.measure(WORKLOADS, workload -> trials(workload, workload.work().onlyHits() ? all : shared), table);
         table.print();
         System.out.println(
                 "With `local` and with Caffeine, each instance runs the method itself. The others share its result.");

@@ -61,7 +61,8 @@ class FarWriterSimulationTest {
     }
 
     static Stream<Arguments> endings() {
-        return Stream.of(Ending.values()).flatMap(ending -> Stream.of(Arguments.of(ending, false), Arguments.of(ending, true)));
+        return Stream.of(Ending.values())
+                .flatMap(ending -> Stream.of(Arguments.of(ending, false), Arguments.of(ending, true)));
     }
 
     @ParameterizedTest

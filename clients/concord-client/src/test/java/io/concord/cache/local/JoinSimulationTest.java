@@ -55,8 +55,12 @@ class JoinSimulationTest {
         for (long seed = SEED; seed < SEED + SCHEDULES; seed++) {
             var schedule = new Schedule(seed, writer, ALL);
 
-            assertThat(schedule.staleValues().stream().limit(3)).as("with -Drandom.seed=%d", seed).isEmpty();
-            assertThat(schedule.loadsAfterwards()).as("with -Drandom.seed=%d", seed).isZero();
+            assertThat(schedule.staleValues().stream().limit(3))
+                    .as("with -Drandom.seed=%d", seed)
+                    .isEmpty();
+            assertThat(schedule.loadsAfterwards())
+                    .as("with -Drandom.seed=%d", seed)
+                    .isZero();
         }
     }
 
@@ -66,8 +70,9 @@ class JoinSimulationTest {
         var safeguards = EnumSet.complementOf(EnumSet.of(SubscriberSafeguard.STAMP_OF_ALL_CACHES));
 
         assertThat(LongStream.range(0, 100))
-                .anyMatch(seed ->
-                        !new Schedule(seed, Writer.NEAR_AND_BUSY, safeguards).staleValues().isEmpty());
+                .anyMatch(seed -> !new Schedule(seed, Writer.NEAR_AND_BUSY, safeguards)
+                        .staleValues()
+                        .isEmpty());
     }
 
     private static final class Schedule {

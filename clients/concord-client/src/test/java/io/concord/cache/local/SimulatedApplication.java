@@ -190,8 +190,8 @@ final class SimulatedApplication {
                     : getSynchronized(row, results(row));
             return call.thenApply(version -> {
                 if ((Long) version < floor) {
-                    oldValues.add(
-                            row.cache + "/" + row.key + " is " + version + ", not " + floor + ", at " + world.now + " ms");
+                    oldValues.add(row.cache + "/" + row.key + " is " + version + ", not " + floor + ", at " + world.now
+                            + " ms");
                 }
                 return version;
             });
@@ -232,7 +232,8 @@ final class SimulatedApplication {
         }
 
         private CompletionStage<Object> load(Row row, long stamp) {
-            var version = row.source == null ? CompletableFuture.<Object>completedFuture(row.version) : read(row.source);
+            var version =
+                    row.source == null ? CompletableFuture.<Object>completedFuture(row.version) : read(row.source);
             var value = new CompletableFuture<Object>();
             loads++;
             row.loads++;

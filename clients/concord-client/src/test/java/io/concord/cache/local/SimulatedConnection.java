@@ -33,7 +33,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The transport and the clock of one instance. The clock is up to 0.9 % slow. */
-public final class SimulatedConnection implements StoreConnection, Timer {
+public class SimulatedConnection implements StoreConnection, Timer {
     private static final long TIMEOUT_MILLIS = 5_000;
     private static final long ATTEMPT_MILLIS = 1_000;
 

@@ -11,6 +11,7 @@ import io.concord.core.model.Namespace;
 import io.concord.core.model.Precondition;
 import io.concord.core.model.RequestId;
 import io.concord.core.operation.DataOperation;
+import io.concord.core.operation.DataOutcome;
 import io.concord.core.operation.Invalidated;
 import io.concord.core.operation.Operation;
 import io.concord.core.operation.Outcome;
@@ -18,6 +19,7 @@ import io.concord.core.operation.Reply;
 import io.concord.core.operation.Subscribe;
 import io.concord.core.operation.Transaction;
 import io.concord.core.protocol.batch.BatchOperation.Changes;
+import io.concord.core.protocol.batch.BatchOperation.Scan;
 import io.concord.core.protocol.batch.BatchOutcome.Changed;
 import io.concord.core.relay.Absences;
 import io.concord.core.state.Dismissals;
@@ -125,6 +127,13 @@ public final class SimulatedMembers {
 
     Optional<Entry> get(EntryName at) {
         return leader.view.get(at);
+    }
+
+    /** Answers with one page. */
+    DataOutcome.Listed scan(Scan request) {
+        var entries = new ArrayList<Entry>();
+        leader.view.range(request.namespace(), request.keys()).forEach(entries::add);
+        return new DataOutcome.Listed(leader.view.revision(), entries, false);
     }
 
     long stamp() {

@@ -45,7 +45,9 @@ public final class SubscriberLease {
         while (!ahead.isEmpty() && !position.isBehind(ahead.element().position())) {
             ahead.remove();
         }
-        stamp = Math.max(stamp, ahead.isEmpty() ? wanted : Math.min(wanted, ahead.element().tick() - 1));
+        stamp = Math.max(
+                stamp,
+                ahead.isEmpty() ? wanted : Math.min(wanted, ahead.element().tick() - 1));
     }
 
     public boolean isValid(long nowNanos) {
