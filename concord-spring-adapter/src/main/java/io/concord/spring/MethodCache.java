@@ -139,7 +139,7 @@ final class MethodCache extends FailurePolicy implements ObservedWait.Source, Da
     /** See {@link CachedResults#expectChange}. */
     void expectChange(CacheTransaction transaction, @Nullable Object key, boolean isCertain) {
         try {
-            if (settings.awaitWrites() && results.isLocal()) {
+            if (settings.awaitWrites()) {
                 within(transaction).expectChange(key, isCertain);
             }
         } catch (RuntimeException e) {

@@ -1,6 +1,7 @@
 package io.concord.spring;
 
 import io.concord.cache.adapter.ChangedCaches;
+import io.concord.cache.adapter.EngineCache.Reason;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.spi.Failures;
 import java.util.ArrayList;
@@ -234,23 +235,20 @@ final class MethodChanges {
         for (var change : hasUnknownKeys() ? List.<LateChange>of() : late()) {
             var key = change.isCertain() ? change.keyWithoutResult() : null;
             if (change.isCertain() && (key != null || change.isClear())) {
-                cachesOf(change).forEach(cache -> evictIfLocal(transaction, cache, key));
+                cachesOf(change).forEach(cache -> cache.within(transaction).evictAtEnd(key, Reason.PRECAUTION));
             }
         }
     }
 
     /** Evicts the local values that Spring may change after the transaction. An unknown key costs all local values of its cache. */
     void evictAhead(CacheTransaction transaction) {
-        forEachExpected((cache, key) -> evictIfLocal(transaction, cache, key));
+        forEachExpected((cache, key) -> cache.within(transaction).evictAtEnd(key, Reason.PRECAUTION));
     }
 
     /** Like {@link #evictAhead}, after a commit that may have happened. It also evicts the known keys of shared values. */
     void evictInDoubt(CacheTransaction transaction) {
-        forEachExpected((cache, key) -> {
-            if (key != null || cache.results.isLocal()) {
-                cache.within(transaction).evictInDoubt(key);
-            }
-        });
+        forEachExpected((cache, key) ->
+                cache.within(transaction).evictAtEnd(key, key == null ? Reason.PRECAUTION : Reason.COMMIT_IN_DOUBT));
     }
 
     /** The action gets null for an unknown key, and for a clear. */
@@ -280,12 +278,9 @@ final class MethodChanges {
 
     /** A commit that throws may have happened. */
     void evictInstead(LateChange.Result result, CacheTransaction transaction) {
-        make(result, change -> change.cache().within(transaction).evictInDoubt(change.key()), failure -> {});
-    }
-
-    private static void evictIfLocal(CacheTransaction transaction, MethodCache cache, @Nullable Object key) {
-        if (cache.results.isLocal()) {
-            cache.within(transaction).evictInDoubt(key);
-        }
+        make(
+                result,
+                change -> change.cache().within(transaction).evictAtEnd(change.key(), Reason.COMMIT_IN_DOUBT),
+                failure -> {});
     }
 }

@@ -1,5 +1,6 @@
 package io.concord.spring;
 
+import io.concord.cache.adapter.EngineCache.Reason;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CacheTransaction.Outcome;
 import io.concord.jcache.api.Outage;
@@ -132,7 +133,7 @@ final class MethodTransaction implements CommitListeners.Listener {
     private void repeatEarly() {
         if (!changes.early.isEmpty() && !TransactionSynchronizationManager.isCurrentTransactionReadOnly()) {
             var writing = Transactions.ofThread().changes();
-            changes.early.forEach(done -> done.cache().within(writing).evictAtEnd(done.key()));
+            changes.early.forEach(done -> done.cache().within(writing).evictAtEnd(done.key(), Reason.CHANGE));
         }
     }
 

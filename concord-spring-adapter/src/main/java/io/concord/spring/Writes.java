@@ -131,10 +131,7 @@ record Writes(
     /** Without a proxy, the puts of annotations come here, too. A rollback must still remove them. */
     private PendingPut direct(Object key, boolean delayed) {
         var put = calls.beginPut(key);
-        if (put.isLoad()
-                || (put.followsMiss()
-                        && (cache.results.isLocal() || cache.hasSharedPreset)
-                        && UnwrappedAdvice.isLoad())) {
+        if (put.isLoad() || (put.mayBeLoadOfMethod(cache.results) && UnwrappedAdvice.isLoad())) {
             return put.asLoad();
         }
         return put.asCopyIf(cache.results, UnwrappedAdvice::isPutOfAdvice).inTransaction(cache.results, cache, delayed);

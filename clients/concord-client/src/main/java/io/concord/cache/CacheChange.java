@@ -1,5 +1,6 @@
 package io.concord.cache;
 
+import io.concord.cache.WritePlan.AfterRollback;
 import io.concord.cache.adapter.Availability;
 import io.concord.cache.backend.Backend.Held;
 import io.concord.cache.backend.Backend.Put;
@@ -7,6 +8,7 @@ import io.concord.cache.backend.Relay;
 import io.concord.cache.backend.Scope;
 import io.concord.cache.backend.Stages;
 import io.concord.jcache.api.Outage;
+import io.concord.spi.Futures;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -16,86 +18,104 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One put, eviction or clear by the application. It concerns an entry, all entries with a tag, or a whole cache. In a batch, a put is an
- * eviction; it stores its value afterwards.
+ * eviction; it stores its value afterwards. Only its own methods change its state. Thread-safe.
+ *
+ * <pre>
+ *            planned                sent           answered
+ *  (new) ──────────────► WAITING ──────────► SENT ──────────► its caller continues
+ *    │                      │                 ▲ │
+ *    │                      │ superseded      │ └── sent again at the end of each transaction that has it
+ *    │                      ▼                 │
+ *    │            its caller continues        │
+ *    └────── planned to act at once or at the end; postponed in an outage
+ *
+ *  the value of a put:  STORED AT THE END ── rolledBack ──► ONLY ITS DIGEST
+ *                               │ becomesEviction: another change, a failure, an outage, or rolledBack
+ *                               ▼
+ *                             NONE
+ * </pre>
+ *
+ * <p>A change that is planned as private stays so until it is {@linkplain #published published}.
  */
 public final class CacheChange {
     final CacheState cache;
     public final Scope scope;
 
-    /** Completes when the change was sent for the first time, with whether it has found an entry. */
-    final CompletableFuture<Boolean> first = new CompletableFuture<>();
+    private final CompletableFuture<Boolean> first = new CompletableFuture<>();
 
-    /** Whether the change's own transaction must not use the cache's entry until its end. */
-    volatile boolean isPrivate;
-
-    /** Whether the adapter gets a failure of the last batch through {@link #first}. */
-    volatile boolean isAwaited;
-
-    volatile boolean isSent;
-
-    volatile AfterRollback afterRollback = AfterRollback.EVICT;
+    private final Kind kind;
+    private volatile boolean isPrivate;
+    private volatile boolean isAwaited;
+    private volatile boolean isSent;
+    private volatile AfterRollback afterRollback = AfterRollback.EVICT;
 
     /** The value of a put, while no other change of its key has come after the stamp. */
-    volatile @Nullable Put value;
+    private volatile @Nullable Put value;
 
-    volatile long stamp;
+    private volatile long stamp;
 
     /** Whether the value only lets other instances keep an equal one, and is not stored. */
     private volatile boolean isDiscarded;
 
-    /** A stamp that includes this change, once it was sent. */
-    volatile long stampAfter;
+    private volatile long stampAfter;
 
     /** The application's own removal, which the cache's writer and statistics see. Only the first eviction runs it. */
     private @Nullable Supplier<CompletionStage<Boolean>> removal;
 
-    /** Whether this is a note: the write of a mark or of a table's timestamp. Each attempt repeats that write. */
-    boolean isNote;
-
-    /** Whether this is the note of a mark, which no notice can replace. */
-    boolean needsLog;
-
-    /** The effect of a change whose transaction has not committed. */
-    enum AfterRollback {
-        /** The change becomes an eviction. */
-        EVICT,
-        /** The put stores its value, as after a commit. */
-        STORE,
-        /** The put stores its value again if the set still clears its cache. */
-        STORE_AFTER_CLEAR,
-        /** The change is not sent, unless the outcome of the transaction is unknown. */
-        SKIP
+    private enum Kind {
+        CHANGE,
+        /** The write of a table's timestamp. Each attempt repeats that write. */
+        NOTE,
+        /** A note that no notice can replace. */
+        MARK
     }
 
-    private CacheChange(CacheState cache, Scope scope) {
+    private CacheChange(
+            CacheState cache, Scope scope, Kind kind, @Nullable Supplier<CompletionStage<Boolean>> removal) {
         this.cache = cache;
         this.scope = scope;
+        this.kind = kind;
+        this.removal = removal;
     }
 
     public static CacheChange evicting(
             CacheState cache, Scope scope, @Nullable Supplier<CompletionStage<Boolean>> removal) {
-        var change = new CacheChange(cache, scope);
-        change.removal = removal;
+        return new CacheChange(cache, scope, Kind.CHANGE, removal);
+    }
+
+    /** Returns the eviction of a scope that was changed already, for the end of a transaction. */
+    static CacheChange repeating(CacheState cache, Scope scope) {
+        var change = evicting(cache, scope, null);
+        change.sent();
         return change;
     }
 
     /** Returns a note, whose entry tells readers about the other changes. If a batch with a note is split, it is resent. */
     public static CacheChange noting(CacheState cache, Scope entry, Supplier<CompletionStage<?>> write) {
-        var change = evicting(cache, entry, () -> write.get().thenApply(written -> false));
-        change.isNote = true;
-        return change;
+        return new CacheChange(cache, entry, Kind.NOTE, () -> write.get().thenApply(written -> false));
     }
 
     /** Like {@link #noting}, for a note that goes through the log even if its cache is relayed. */
     public static CacheChange marking(CacheState cache, Scope entry, Supplier<CompletionStage<?>> write) {
-        var change = noting(cache, entry, write);
-        change.needsLog = true;
-        return change;
+        return new CacheChange(cache, entry, Kind.MARK, () -> write.get().thenApply(written -> false));
+    }
+
+    /** Returns a clear that takes the place of some changes of one cache. Their callers wait for it. */
+    static CacheChange clearInsteadOf(List<CacheChange> changes) {
+        var clear = evicting(changes.get(0).cache, Scope.ALL, null);
+        clear.isPrivate = changes.get(0).isPrivate;
+        for (var change : changes) {
+            if (!change.isSent && !change.first.isDone()) {
+                clear.isAwaited |= change.isAwaited;
+                clear.first.whenComplete((found, failure) -> Futures.completeUnwrapped(change.first, false, failure));
+            }
+        }
+        return clear;
     }
 
     /** Returns a put whose key must not change after the stamp. With {@link Put#ANY_TIME}, its first eviction gives the stamp. */
     public static CacheChange putting(CacheState cache, Scope scope, Put value, long stamp) {
-        var change = new CacheChange(cache, scope);
+        var change = evicting(cache, scope, null);
         change.value = value;
         change.stamp = stamp;
         return change;
@@ -111,10 +131,10 @@ public final class CacheChange {
         var rest = new ArrayList<CacheChange>(changes.size());
         for (var change : changes) {
             // With on-unavailable=fail, each change has one attempt.
-            boolean needsNoAttempt = change.cache.policy.isOffline() || change.first.isCompletedExceptionally();
+            boolean needsNoAttempt = change.cache.policy.isOffline() || change.hasFailed();
             if (needsNoAttempt && change.cache.postpone(change.scope)) {
-                change.value = null;
-                change.isSent = true;
+                change.becomesEviction();
+                change.sent();
                 change.first.completeExceptionally(Availability.notSent());
             } else {
                 rest.add(change);
@@ -123,21 +143,135 @@ public final class CacheChange {
         return rest;
     }
 
-    /** Turns a put into an eviction. After a complete rollback, an equal value in another instance is still right. */
-    void discardValue(boolean isRolledBack) {
-        isDiscarded = isRolledBack && !isCertain();
-        value = isDiscarded ? value : null;
+    /** Takes the decisions of {@link WriteRules}. */
+    void planned(WritePlan plan) {
+        isPrivate = plan.isPrivate();
+        afterRollback = plan.afterRollback();
+        isSent = plan.timing() != WritePlan.Timing.AROUND_COMMIT;
     }
 
-    /** Returns the change for a transaction that repeats it. A put may have stored its value by then. */
-    CacheChange forOuterTransaction() {
-        if (isDiscarded) {
-            var eviction = evicting(cache, scope, null);
-            eviction.isSent = true;
-            return eviction;
+    /** Notes that the caller gets a failure of the last batch through {@link #firstAnswer}, unless the change was sent before. */
+    void awaited() {
+        isAwaited = !isSent;
+    }
+
+    void sent() {
+        isSent = true;
+    }
+
+    /** Notes the end of a request. Only the first answer reaches the caller. */
+    void answered(boolean hasFoundEntry, @Nullable Throwable failure) {
+        stampAfter = cache.store.stamp();
+        Futures.completeUnwrapped(first, hasFoundEntry, failure);
+    }
+
+    /** Lets the caller continue without an answer. */
+    void released() {
+        first.complete(false);
+    }
+
+    /** Notes that a later change of its transaction has taken the place of this one. */
+    void superseded() {
+        if (!isSent) {
+            released();
         }
-        afterRollback = afterRollback == AfterRollback.SKIP ? AfterRollback.EVICT : afterRollback;
-        return this;
+    }
+
+    /** Notes the {@link #stampAfter} of the change that this one supersedes. */
+    void follows(long earlierStamp) {
+        stampAfter = Math.max(stampAfter, earlierStamp);
+    }
+
+    /** Drops the value of a put. */
+    void becomesEviction() {
+        value = null;
+    }
+
+    /** Notes that the transaction may use the cache's entry again. */
+    void published() {
+        isPrivate = false;
+    }
+
+    /**
+     * Notes that the transaction has not committed, and returns whether the change is still needed. After a complete rollback, an equal
+     * value in another instance is still right, so a put keeps its digest.
+     *
+     * @param isComplete false if the outcome is unknown
+     * @param isCleared whether the transaction also clears the cache
+     */
+    boolean rolledBack(boolean isComplete, boolean isCleared) {
+        if (afterRollback == AfterRollback.STORE || afterRollback == AfterRollback.STORE_AFTER_CLEAR) {
+            return afterRollback == AfterRollback.STORE || isCleared || !isComplete;
+        }
+        if (isComplete && afterRollback == AfterRollback.SKIP) {
+            return false;
+        }
+        isDiscarded = isComplete && !isCertain();
+        value = isDiscarded ? value : null;
+        return true;
+    }
+
+    /**
+     * Returns the change for a transaction that repeats it. A put may have stored its value by then.
+     *
+     * @param isolates whether other callers can load the old row again until that transaction commits
+     */
+    CacheChange forOuterTransaction(boolean isolates) {
+        var repeated = isDiscarded ? repeating(cache, scope) : this;
+        if (repeated.afterRollback == AfterRollback.SKIP) {
+            repeated.afterRollback = AfterRollback.EVICT;
+        }
+        repeated.isPrivate |= isolates;
+        return repeated;
+    }
+
+    /** Completes when the change was sent for the first time, with whether it has found an entry. */
+    CompletionStage<Boolean> firstAnswer() {
+        return first;
+    }
+
+    boolean hasFailed() {
+        return first.isCompletedExceptionally();
+    }
+
+    /** Returns whether the change's own transaction must not use the cache's entry. */
+    boolean isPrivate() {
+        return isPrivate;
+    }
+
+    /** Returns whether the caller still waits for the {@link #firstAnswer}, and so gets the failure of the next batch. */
+    boolean isAwaited() {
+        return isAwaited && !isSent;
+    }
+
+    boolean isSent() {
+        return isSent;
+    }
+
+    boolean isPut() {
+        return value != null;
+    }
+
+    /** Returns the value of a put that its transaction can read. */
+    @Nullable Held held() {
+        return value instanceof Held held ? held : null;
+    }
+
+    boolean hasTag(String tag) {
+        return value instanceof Held held && held.tags().contains(tag);
+    }
+
+    boolean isNote() {
+        return kind == Kind.NOTE || kind == Kind.MARK;
+    }
+
+    boolean needsLog() {
+        return kind == Kind.MARK;
+    }
+
+    /** Returns a stamp that includes this change, once it was sent. */
+    long stampAfter() {
+        return stampAfter;
     }
 
     /** Returns whether the change must keep its place among this instance's writes. The database orders the changes of a row. */
@@ -147,7 +281,7 @@ public final class CacheChange {
 
     /** Returns whether the change can be announced now. */
     boolean isRelayed() {
-        return !needsLog && !(scope instanceof Scope.Tagged) && cache.store.relay() != null;
+        return !needsLog() && !(scope instanceof Scope.Tagged) && cache.store.relay() != null;
     }
 
     /** Takes the place of the first eviction. */
@@ -175,7 +309,7 @@ public final class CacheChange {
                             .thenCompose(open -> evict(put, Math.max(since, cache.store.createdStamp())));
         }
         var own = removal;
-        removal = isNote ? own : null;
+        removal = isNote() ? own : null;
         return own != null ? own.get() : cache.store.discard(scope).thenApply(done -> false);
     }
 

@@ -1,5 +1,6 @@
 package io.concord.cache;
 
+import io.concord.cache.WriteRules.Write;
 import io.concord.cache.adapter.Availability;
 import io.concord.cache.adapter.DatabaseSession;
 import io.concord.cache.adapter.EngineCache;
@@ -430,11 +431,19 @@ final class CacheFacade implements EngineCache {
     }
 
     @Override
-    public void evictAtEnd(@Nullable Object key) {
+    public void evictAtEnd(@Nullable Object key, Reason reason) {
+        var write = switch (reason) {
+            case CHANGE -> Write.EVICTION_AT_END;
+            case COMMIT_IN_DOUBT -> Write.EVICTION_IN_DOUBT;
+            case PRECAUTION -> Write.PRECAUTION;
+        };
+        if (rules().ignores(write)) {
+            return;
+        }
         try {
-            forEachScope(key, rules()::evictAtEnd);
+            forEachScope(key, scope -> rules().evictAtEnd(write, scope));
         } catch (UnsupportedKeyException e) {
-            entries().namesToEvict(key).forEach(name -> rules().evictAtEnd(new Scope.One(name)));
+            entries().namesToEvict(key).forEach(name -> rules().evictAtEnd(write, new Scope.One(name)));
         }
     }
 

@@ -115,11 +115,6 @@ public final class CacheState implements OwnWrites {
         return !awaitedByReads.concern(scope) && failed.isEmpty();
     }
 
-    @Override
-    public boolean hasPrivateState() {
-        return ChangeSet.hasPrivateState(policy, this);
-    }
-
     boolean hasUnsent() {
         return !failed.isEmpty();
     }

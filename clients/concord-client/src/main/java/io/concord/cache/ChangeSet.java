@@ -1,6 +1,5 @@
 package io.concord.cache;
 
-import io.concord.cache.CacheChange.AfterRollback;
 import io.concord.cache.adapter.ChangedCaches;
 import io.concord.cache.backend.Backend.EntrySlot;
 import io.concord.cache.backend.Backend.Held;
@@ -11,7 +10,6 @@ import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CacheTransaction.Outcome;
 import io.concord.jcache.api.CallContext;
 import io.concord.jcache.api.ResultPolicy;
-import io.concord.spi.Futures;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -143,7 +141,7 @@ public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches 
 
     private synchronized long stampAfter(CacheState cache, Scope scope) {
         var change = changes.get(new Target(cache, scope));
-        return change == null ? 0 : change.stampAfter;
+        return change == null ? 0 : change.stampAfter();
     }
 
     private synchronized Own ownState(CacheState cache, EntrySlot slot) {
@@ -158,8 +156,7 @@ public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches 
         if (last == null) {
             last = changes.getOrDefault(new Target(cache, slot.scope()), changes.get(new Target(cache, Scope.ALL)));
         }
-        boolean isChanged = last != null && last.isPrivate;
-        return new Own(isChanged, last != null && isChanged && last.value instanceof Held held ? held : null, load);
+        return last != null && last.isPrivate() ? new Own(true, last.held(), load) : new Own(false, null, load);
     }
 
     private static @Nullable Loaded localKey(CacheState cache, Scope scope) {
@@ -172,48 +169,38 @@ public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches 
         if (change.scope instanceof Scope.One
                 && changes.size() >= TARGETS_MAX
                 && change.cache.store.retention().evictsInDoubt()) {
-            change.first.complete(false);
-            add(clearInsteadOf(change));
+            change.released();
+            add(CacheChange.clearInsteadOf(List.of(change)));
             return;
         }
         forgetLoads(change);
         if (change.scope instanceof Scope.Tagged tagged) {
-            changes.values().stream()
-                    .filter(put -> put.value instanceof Held held && held.tags().contains(tagged.tag()))
-                    .forEach(put -> put.value = null);
+            changes.values().stream().filter(put -> put.hasTag(tagged.tag())).forEach(CacheChange::becomesEviction);
         } else if (change.scope instanceof Scope.All) {
             List.copyOf(changes.keySet()).stream()
                     .filter(other -> other.cache().equals(change.cache) && other.scope() instanceof Scope.One)
                     .forEach(this::remove);
         }
-        change.stampAfter = Math.max(change.stampAfter, stampAfter(change.cache, change.scope));
+        change.follows(stampAfter(change.cache, change.scope));
         remove(target);
         changes.put(target, change);
         var key = localKey(change.cache, change.scope);
         var underOtherName = key == null ? null : byLocalKey.put(key, change);
         if (underOtherName != null && !underOtherName.equals(change)) {
-            underOtherName.value = null;
+            underOtherName.becomesEviction();
         }
         isSettled = false;
-        if (change.isPrivate) {
+        if (change.isPrivate()) {
             privatelyChanged.add(change.cache);
             notePrivateState(change.cache);
         }
-    }
-
-    private static CacheChange clearInsteadOf(CacheChange change) {
-        var clear = CacheChange.evicting(change.cache, Scope.ALL, null);
-        clear.isPrivate = change.isPrivate;
-        return clear;
     }
 
     private void remove(Target target) {
         var replaced = changes.remove(target);
         if (replaced != null) {
             byLocalKey.remove(localKey(replaced.cache, replaced.scope), replaced);
-        }
-        if (replaced != null && !replaced.isSent) {
-            replaced.first.complete(false);
+            replaced.superseded();
         }
     }
 
@@ -270,7 +257,7 @@ public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches 
     }
 
     private void endPrivateState() {
-        changes.values().forEach(change -> change.isPrivate = false);
+        changes.values().forEach(CacheChange::published);
         privateLoads.clear();
         privatelyChanged.clear();
         withPrivateState.forEach(cache -> cache.privateTransactions.decrementAndGet());
@@ -292,12 +279,7 @@ public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches 
         }
         if (!ownChanges.isEmpty() || !ownFills.isEmpty()) {
             var set = of(other);
-            for (var change : ownChanges) {
-                var repeated = change.forOuterTransaction();
-                // Other callers can load the old row again until the other transaction commits.
-                repeated.isPrivate |= other.isolates();
-                set.add(repeated);
-            }
+            ownChanges.forEach(change -> set.add(change.forOuterTransaction(other.isolates())));
             ownFills.forEach(target -> set.addFill(target.cache(), target.scope()));
         }
     }
@@ -324,9 +306,10 @@ public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches 
         List<CacheChange> unsent;
         synchronized (this) {
             shrink();
-            unsent = changes.values().stream().filter(change -> !change.isSent).toList();
+            unsent =
+                    changes.values().stream().filter(change -> !change.isSent()).toList();
             changes.values().stream()
-                    .filter(change -> change.isSent
+                    .filter(change -> change.isSent()
                             && (change.cache.availability.rollsBack()
                                     || (change.isRelayed() && !change.cache.policy.isOffline())))
                     .filter(change -> !(change.scope instanceof Scope.Tagged))
@@ -384,7 +367,7 @@ public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches 
 
     @Override
     public synchronized boolean needsSettling() {
-        return !isSettled && (changes.size() > 1 || changes.values().stream().anyMatch(change -> !change.isSent));
+        return !isSettled && (changes.size() > 1 || changes.values().stream().anyMatch(change -> !change.isSent()));
     }
 
     @Override
@@ -396,7 +379,7 @@ public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches 
             endPrivateState();
             due = isDue ? List.copyOf(changes.values()) : List.of();
         }
-        due.forEach(change -> change.isAwaited = !change.isSent);
+        due.forEach(CacheChange::awaited);
         return sendLast(due);
     }
 
@@ -406,8 +389,8 @@ public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches 
         List<CacheChange> evictions;
         synchronized (this) {
             evictions = changes.values().stream()
-                    .filter(change -> !change.isSent
-                            && (change.value == null
+                    .filter(change -> !change.isSent()
+                            && (!change.isPut()
                                     || (includesPuts
                                             && change.cache.store.retention().evictsInDoubt())))
                     .map(change -> CacheChange.evicting(change.cache, change.scope, null))
@@ -474,20 +457,12 @@ public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches 
         return List.copyOf(filledLocally);
     }
 
-    /** A put that has acted at once is repeated only to outlast a clear. */
-    private boolean isNeedlessAfterRollback(CacheChange change) {
-        return change.afterRollback == AfterRollback.SKIP
-                || (change.afterRollback == AfterRollback.STORE_AFTER_CLEAR
-                        && !changes.containsKey(new Target(change.cache, Scope.ALL)));
-    }
-
     /** Prepares the last batch, so that it removes the values that can hold uncommitted data. */
     private void undo(Outcome outcome) {
         for (var change : List.copyOf(changes.values())) {
-            if (outcome == Outcome.ROLLED_BACK && isNeedlessAfterRollback(change)) {
+            boolean isCleared = changes.containsKey(new Target(change.cache, Scope.ALL));
+            if (!change.rolledBack(outcome == Outcome.ROLLED_BACK, isCleared)) {
                 remove(new Target(change.cache, change.scope));
-            } else if (change.afterRollback == AfterRollback.EVICT || change.afterRollback == AfterRollback.SKIP) {
-                change.discardValue(outcome == Outcome.ROLLED_BACK);
             }
         }
 
@@ -508,9 +483,7 @@ public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches 
             hasAnnounced = false;
             planned.clear();
         }
-        var unawaited = due.stream()
-                .filter(change -> !change.isAwaited || change.isSent)
-                .toList();
+        var unawaited = due.stream().filter(change -> !change.isAwaited()).toList();
         var ends = Delivery.last(due, ended, announcing.ended());
         return CompletableFuture.allOf(
                 Stages.all(
@@ -531,7 +504,7 @@ public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches 
                 .collect(Collectors.groupingBy(change -> change.cache));
         var largestFirst = byCache.values().stream()
                 .filter(own -> own.size() > 1 && own.get(0).cache.store.mayLoseEntries())
-                .filter(own -> own.stream().allMatch(change -> change.value == null && !change.isNote))
+                .filter(own -> own.stream().allMatch(change -> !change.isPut() && !change.isNote()))
                 .sorted((one, other) -> other.size() - one.size())
                 .toList();
         int least = changes.size()
@@ -539,13 +512,8 @@ public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches 
         for (var own : largestFirst) {
             if (changes.size() > Batches.EVICTIONS_MAX
                     && (least <= Batches.EVICTIONS_MAX || own.size() > Batches.EVICTIONS_MAX)) {
-                var unsent = own.stream().filter(change -> !change.isSent).toList();
-                var clear = clearInsteadOf(own.get(0));
-                clear.isAwaited = unsent.stream().anyMatch(change -> change.isAwaited);
                 own.forEach(change -> changes.remove(new Target(change.cache, change.scope)));
-                unsent.forEach(change -> clear.first.whenComplete(
-                        (found, failure) -> Futures.completeUnwrapped(change.first, false, failure)));
-                add(clear);
+                add(CacheChange.clearInsteadOf(own));
             }
         }
     }

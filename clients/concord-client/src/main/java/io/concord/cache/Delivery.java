@@ -73,12 +73,11 @@ final class Delivery {
      */
     static CompletionStage<?> first(List<CacheChange> changes, List<Planned> planned, Announcements announcements) {
         var delivery = new Delivery(CacheChange.postponeInOutage(changes), false, announcements);
-        boolean mustRollBack = changes.stream()
-                        .anyMatch(change ->
-                                change.cache.availability.rollsBack() && change.first.isCompletedExceptionally())
-                || planned.stream()
-                        .anyMatch(one -> one.cache().availability.rollsBack()
-                                && one.cache().policy.isOffline());
+        boolean mustRollBack =
+                changes.stream().anyMatch(change -> change.cache.availability.rollsBack() && change.hasFailed())
+                        || planned.stream()
+                                .anyMatch(one -> one.cache().availability.rollsBack()
+                                        && one.cache().policy.isOffline());
         var sent = delivery.sendFirst(mustRollBack ? List.of() : planned);
         delivery.limitWaits(sent);
         return mustRollBack ? CompletableFuture.failedFuture(Availability.notSent()) : sent;
@@ -114,7 +113,7 @@ final class Delivery {
                     .limitAlways(sent.thenApply(arrived -> true), false)
                     .thenAccept(hasArrived -> {
                         if (!hasArrived) {
-                            tolerant.forEach(change -> change.first.complete(false));
+                            tolerant.forEach(CacheChange::released);
                         }
                     });
         }
@@ -137,15 +136,12 @@ final class Delivery {
     /** An announcement writes nothing, so no read waits for it. The transaction's end evicts, even after a failure. */
     private CompletionStage<?> announceOnly(List<Planned> planned) {
         for (var change : changes) {
-            change.isSent = true;
+            change.sent();
             change.cache.forget(change.scope);
         }
         return sendAnnouncements(planned).whenComplete((arrived, failure) -> {
             noteOutage(planned, failure);
-            for (var change : changes) {
-                change.stampAfter = change.cache.store.stamp();
-                Futures.completeUnwrapped(change.first, false, failure);
-            }
+            changes.forEach(change -> change.answered(false, failure));
         });
     }
 
@@ -195,15 +191,12 @@ final class Delivery {
         var evicted = new CompletableFuture<Boolean>();
         var ends = new LinkedHashMap<CacheChange, CompletionStage<Boolean>>();
         for (var change : changes) {
-            change.isSent = true;
+            change.sent();
             Supplier<CompletionStage<Boolean>> write = () -> evicted.thenCompose(all -> finish(change));
             var end = change.isOrdered()
                     ? change.cache.change(change.scope, write)
                     : change.cache.evict(change.scope, write);
-            end.whenComplete((result, failure) -> {
-                change.stampAfter = change.cache.store.stamp();
-                Futures.completeUnwrapped(change.first, Boolean.TRUE.equals(result), failure);
-            });
+            end.whenComplete((result, failure) -> change.answered(Boolean.TRUE.equals(result), failure));
             ends.put(change, end);
         }
         Stages.of(evictions).whenComplete((done, failure) -> Futures.completeUnwrapped(evicted, true, failure));
@@ -217,11 +210,11 @@ final class Delivery {
             if (failures.values().stream().anyMatch(Outage::isTemporary)) {
                 // A reader may rebuild an evicted entry from one whose eviction has failed.
                 changes.stream()
-                        .filter(change -> !change.isNote)
+                        .filter(change -> !change.isNote())
                         .forEach(change -> change.cache.evictLater(change.scope));
                 return Stages.DONE;
             }
-            boolean mustBeWhole = isLast || changes.stream().anyMatch(change -> change.isNote);
+            boolean mustBeWhole = isLast || changes.stream().anyMatch(CacheChange::isNote);
             return whole || !mustBeWhole || attempt >= Batches.attemptsFor(evictions.size())
                     ? Stages.DONE
                     : evict(attempt + 1);
@@ -239,7 +232,7 @@ final class Delivery {
             }
             // Each cache has the change of a tag, but one request serves all.
             Object reach = change.scope instanceof Scope.Tagged ? change.cache.store.connection() : change.cache;
-            if (change.value != null) {
+            if (change.isPut()) {
                 puts.add(change);
             } else {
                 removals.computeIfAbsent(List.of(reach, change.scope), same -> new ArrayList<>())
@@ -262,7 +255,7 @@ final class Delivery {
         return new Batches.Eviction(
                 served.get(0).cache.store,
                 served.get(0).scope,
-                served.get(0).needsLog,
+                served.get(0).needsLog(),
                 () -> Stages.of(request)
                         .whenComplete((existed, failure) -> served.forEach(change -> note(change, existed, failure))));
     }
@@ -271,7 +264,7 @@ final class Delivery {
         if (failure == null) {
             found.merge(change, Boolean.TRUE.equals(existed), Boolean::logicalOr);
         } else {
-            change.value = null;
+            change.becomesEviction();
             failures.put(change, Failures.cause(failure));
         }
     }

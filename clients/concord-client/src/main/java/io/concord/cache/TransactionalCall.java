@@ -1,6 +1,10 @@
 package io.concord.cache;
 
-import io.concord.cache.CacheChange.AfterRollback;
+import io.concord.cache.WritePlan.AfterRollback;
+import io.concord.cache.WritePlan.Request;
+import io.concord.cache.WritePlan.Timing;
+import io.concord.cache.WriteRules.Fact;
+import io.concord.cache.WriteRules.Write;
 import io.concord.cache.adapter.DatabaseSession;
 import io.concord.cache.adapter.Suspensions;
 import io.concord.cache.backend.Backend.EntrySlot;
@@ -18,6 +22,7 @@ import io.concord.jcache.api.CacheTransaction.Outcome;
 import io.concord.jcache.api.CallContext;
 import io.concord.jcache.api.ChangeGroup;
 import io.concord.spi.Failures;
+import java.util.EnumSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -35,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * the stamp to that of the transaction's start. The cache refuses the value if its key was evicted after that stamp.
  *
  * <p>Other callers must not see uncommitted data. So a change waits in the {@link ChangeSet} of its transaction, which also answers the
- * transaction's own reads. {@link Retention} names the caches whose changes act at once. {@link io.concord.jcache.api.CachedResults} has the
+ * transaction's own reads. {@link WriteRules} decides which changes act at once. {@link io.concord.jcache.api.CachedResults} has the
  * contracts of the methods.
  *
  * @param hasDirectPuts whether the application makes the puts itself, and not through an annotation
@@ -178,16 +183,18 @@ public record TransactionalCall(
         }
     }
 
-    /** Removes only an existing entry: otherwise the late loads of a popular key would invalidate each other for ever. */
+    /** Makes a put after a miss, which can be a slow load or a change. */
     public CompletionStage<?> fillOrEvict(EntrySlot slot, Object value, long missStamp) {
         var transaction = call.transaction();
         long stamp = aged(missStamp);
-        // Before the commit, other instances would load the old row again.
-        boolean waits = hasDirectPuts && cache.store.isLocal() && transaction != null && transaction.defers();
-        if (waits || retention().putsActAtOnce(hasDirectPuts) || ownState(slot).isChanged() || hasFailed(transaction)) {
+        var facts = factsOf(transaction);
+        addIf(facts, Fact.HAS_CHANGED_KEY, ownState(slot).isChanged());
+        if (decide(Write.PUT_AFTER_MISS, facts).request() != Request.FILL) {
             return put(slot, value, Set.of(), stamp);
         }
         removeAtRollback(transaction, slot.scope());
+        // It removes only an existing entry. Otherwise the late loads of a popular key would invalidate each other for
+        // ever.
         return cache.changeOrPostpone(
                 slot.scope(),
                 () -> replace(slot, value, stamp)
@@ -213,35 +220,25 @@ public record TransactionalCall(
     /** Outside of a transaction, the put replaces whatever the entry has. Within one, the key must not change before the commit. */
     public CompletionStage<?> put(EntrySlot slot, Object value, Set<String> tags) {
         var transaction = transactionOfChange();
-        return transaction == null
-                ? cache.changeOrPostpone(slot.scope(), () -> slot.put(value, allTags(slot, value, tags)))
-                : put(slot, value, tags, transaction.defers() ? cache.store.stamp() : Put.ANY_TIME);
+        long stamp = transaction != null && transaction.defers() ? cache.store.stamp() : Put.ANY_TIME;
+        return put(Write.PUT_WITHOUT_AGE, slot, value, tags, stamp);
     }
 
     /** Stores the value unless its key has changed after the stamp, and otherwise evicts the key. */
     public CompletionStage<?> put(EntrySlot slot, Object value, Set<String> tags, long stamp) {
+        return put(Write.PUT, slot, value, tags, stamp);
+    }
+
+    private CompletionStage<?> put(Write write, EntrySlot slot, Object value, Set<String> tags, long stamp) {
         var transaction = transactionOfChange();
-        if (retention().putsActAtOnce(hasDirectPuts)) {
-            if (cache.policy.isOffline()) {
-                // The cluster can return before the commit, and other instances then load the old row.
-                repeat(slot.scope());
-            }
-            return cache.changeOrPostpone(slot.scope(), () -> {
-                        var all = allTags(slot, value, tags);
-                        keepAfterEnd(transaction, slot, value, all);
-                        return slot.put(value, all);
-                    })
-                    .whenComplete((stored, failure) -> {
-                        if (failure != null && retention().sparesPuts()) {
-                            // The transaction may still commit, and until then other callers load the old row.
-                            repeat(transaction, slot.scope());
-                        }
-                    });
+        var plan = decide(write, factsOf(transaction));
+        if (plan.request() == Request.EVICT) {
+            return evictLoad(slot);
         }
-        if (hasFailed(transaction)) {
-            return submit(CacheChange.evicting(cache, slot.scope(), null));
+        if (plan.request() == Request.PLAIN_PUT && plan.timing() == Timing.ONCE) {
+            return putOnce(transaction, slot, value, tags);
         }
-        if (!cache.store.allowsDelay()) {
+        if (plan.request() == Request.PLAIN_PUT) {
             repeat(slot.scope());
             return cache.changeOrPostpone(slot.scope(), () -> slot.put(value, allTags(slot, value, tags)));
         }
@@ -255,47 +252,49 @@ public record TransactionalCall(
         long since = stamp == Put.ANY_TIME
                 ? stamp
                 : Math.max(stamp, ChangeSet.stampOfOwnChange(transaction, cache, slot.scope()));
-        var put = CacheChange.putting(cache, slot.scope(), held, since);
-        if (transaction != null && transaction.isReadOnly()) {
-            put.afterRollback = AfterRollback.STORE;
+        return submit(write, transaction, CacheChange.putting(cache, slot.scope(), held, since));
+    }
+
+    /** A put that fails becomes an eviction. The transaction repeats that, because it may still commit, and until then others load the old row. */
+    private CompletionStage<?> putOnce(
+            @Nullable CacheTransaction transaction, EntrySlot slot, Object value, Set<String> tags) {
+        if (cache.policy.isOffline()) {
+            repeat(transaction, slot.scope());
         }
-        return submit(put);
+        return cache.changeOrPostpone(slot.scope(), () -> {
+                    var all = allTags(slot, value, tags);
+                    keepAfterEnd(transaction, slot, value, all);
+                    return slot.put(value, all);
+                })
+                .whenComplete((stored, failure) -> {
+                    if (failure != null && retention().sparesPuts()) {
+                        repeat(transaction, slot.scope());
+                    }
+                });
     }
 
     /** See {@link io.concord.cache.adapter.EngineCache#evictForResult}. */
     CompletionStage<Boolean> evictForResult(EntrySlot slot, AtomicLong stamp) {
-        return submit(CacheChange.evicting(cache, slot.scope(), () -> slot.removeForResult(stamp)));
+        return evict(slot.scope(), () -> slot.removeForResult(stamp));
     }
 
-    /** A local put waits for the commit, and keeps the object itself. The put of a suspended transaction would not wait. */
     CompletionStage<?> putLocalResult(EntrySlot slot, Object result, long stamp) {
-        var transaction = call.transaction();
-        return transaction != null && Suspensions.include(transaction)
-                ? evict(slot)
-                : put(slot, result, Set.of(), stamp);
+        return put(Write.RESULT, slot, result, Set.of(), stamp);
     }
 
-    /** The result takes the place of its method's eviction in the transaction. Without a valid stamp, that eviction stays. */
+    /** Without a valid stamp, the eviction of the result's method stays. */
     CompletionStage<?> putSharedResult(EntrySlot slot, Object result, long stamp) {
-        var transaction = call.transaction();
-        if (stamp == Put.CHANGED || stamp == Put.ANY_TIME || transaction == null || hasFailed(transaction)) {
+        if (stamp == Put.CHANGED || stamp == Put.ANY_TIME || ignores(Write.RESULT)) {
             return Stages.DONE;
         }
-        CacheChange put;
+        Held held;
         try {
-            put = CacheChange.putting(
-                    cache, slot.scope(), slot.holdResult(result, allTags(slot, result, Set.of())), stamp);
+            held = slot.holdResult(result, allTags(slot, result, Set.of()));
         } catch (RuntimeException e) {
             cache.notStored(e);
             return Stages.DONE;
         }
-        if (transaction.defers() && !retention().evictionsActAtOnce() && !Suspensions.include(transaction)) {
-            return submit(put);
-        }
-        put.isSent = true;
-        put.isPrivate = transaction.isolates();
-        record(transaction, put);
-        return Stages.DONE;
+        return submit(Write.RESULT, call.transaction(), CacheChange.putting(cache, slot.scope(), held, stamp));
     }
 
     private Retention retention() {
@@ -313,9 +312,7 @@ public record TransactionalCall(
         }
         if (isCleared) {
             var again = CacheChange.putting(cache, slot.scope(), slot.hold(value, tags), Put.ANY_TIME);
-            again.isSent = true;
-            again.isPrivate = transaction.defers();
-            again.afterRollback = AfterRollback.STORE_AFTER_CLEAR;
+            again.planned(WritePlan.atEnd(Request.CHECKED_PUT, transaction.defers(), AfterRollback.STORE_AFTER_CLEAR));
             record(transaction, again);
         } else if (cache.store.isLocal()) {
             plan(slot.scope(), false);
@@ -357,7 +354,7 @@ public record TransactionalCall(
             repeat(scope);
             cache.changeOrPostpone(scope, () -> cache.store.discard(scope));
         }
-        if (retention().putsActAtOnce(hasDirectPuts)) {
+        if (decide(Write.PUT_IF_ABSENT, factsOf(transaction)).afterRollback() == AfterRollback.STORE) {
             return cache.afterEarlierChanges(scope, write).thenApply(filled -> {
                 if (filled.stored()) {
                     keepAfterEnd(transaction, slot, value, allTags(slot, value, Set.of()));
@@ -398,27 +395,30 @@ public record TransactionalCall(
 
     public CompletionStage<Boolean> evict(EntrySlot slot) {
         boolean hasOwnPut = ownState(slot).put() != null;
-        var evicted = submit(CacheChange.evicting(cache, slot.scope(), slot::remove));
+        var evicted = evict(slot.scope(), slot::remove);
         return hasOwnPut ? evicted.thenApply(found -> true) : evicted;
     }
 
     /** See {@link io.concord.cache.adapter.EngineCache#evictRefused}. */
     CompletionStage<Boolean> evictLoad(EntrySlot slot) {
-        return submit(CacheChange.evicting(cache, slot.scope(), null));
+        return evict(slot.scope(), null);
     }
 
-    /** Like {@link #evictAlias}, for {@link OtherSpellings}. After the commit, no load can read the old row, so one removal is enough. */
+    /** Like {@link #evictAlias}, for one of the {@link OtherSpellings} of a put. */
     CompletionStage<Boolean> evictBesidePut(Key name, Supplier<CompletionStage<Boolean>> removal) {
-        var transaction = transactionOfChange();
-        var outer = transaction == null ? null : transaction.outer();
-        return transaction != null && transaction.isEnding() && (outer == null || !outer.isolates())
-                ? cache.changeOrPostpone(new Scope.One(name), removal)
-                : evictAlias(name, removal);
+        return submit(
+                Write.SPELLING_OF_PUT,
+                transactionOfChange(),
+                CacheChange.evicting(cache, new Scope.One(name), removal));
     }
 
     /** Evicts another name of a key. */
     public CompletionStage<Boolean> evictAlias(Key name, Supplier<CompletionStage<Boolean>> removal) {
-        return submit(CacheChange.evicting(cache, new Scope.One(name), removal));
+        return evict(new Scope.One(name), removal);
+    }
+
+    private CompletionStage<Boolean> evict(Scope scope, @Nullable Supplier<CompletionStage<Boolean>> removal) {
+        return submit(Write.EVICTION, transactionOfChange(), CacheChange.evicting(cache, scope, removal));
     }
 
     /** See {@link io.concord.jcache.api.CachedResults#expectChange}. */
@@ -433,7 +433,7 @@ public record TransactionalCall(
     }
 
     public CompletionStage<Boolean> clear() {
-        return submit(CacheChange.evicting(cache, Scope.ALL, cache.store::clear));
+        return evict(Scope.ALL, cache.store::clear);
     }
 
     /** Lets the transaction evict a scope at its end, which the caller changes now. */
@@ -442,18 +442,17 @@ public record TransactionalCall(
     }
 
     private void repeat(@Nullable CacheTransaction transaction, Scope scope) {
-        var change = CacheChange.evicting(cache, scope, null);
-        change.isSent = true;
-        record(transaction, change);
+        record(transaction, CacheChange.repeating(cache, scope));
     }
 
-    /** See {@link io.concord.cache.adapter.EngineCache#evictAtEnd}. */
-    void evictAtEnd(Scope scope) {
-        var change = CacheChange.evicting(cache, scope, null);
-        change.isSent = true;
-        change.isPrivate = true;
-        skipAfterRollback(change, true);
-        record(call.transaction(), change);
+    /** Returns whether the rules make no request for this kind of write, so that its key needs no name. */
+    boolean ignores(Write write) {
+        return decide(write, factsOf(call.transaction())).request() == Request.NONE;
+    }
+
+    /** Lets the call's transaction evict a scope at its end. Call it only for a write that it does not {@linkplain #ignores ignore}. */
+    void evictAtEnd(Write write, Scope scope) {
+        submit(write, call.transaction(), CacheChange.evicting(cache, scope, null));
     }
 
     @SuppressWarnings("deprecation")
@@ -462,45 +461,75 @@ public record TransactionalCall(
         return own == null ? ChangeGroup.collecting() : own;
     }
 
-    /** Leaves a change to its transaction, or sends it now and lets the transaction repeat it. */
-    private CompletionStage<Boolean> submit(CacheChange change) {
-        var transaction = transactionOfChange();
-        change.isPrivate = transaction != null && transaction.isolates();
-        if (transaction != null
-                && transaction.defers()
-                && cache.store.allowsDelay()
-                && !retention().evictionsActAtOnce()
-                && (transaction.open().isEnding() || !Suspensions.include(transaction))
-                && transaction.defer()) {
-            change.isAwaited = transaction.open().isEnding();
-            // A local put can have the cached object itself, which the transaction has changed.
-            skipAfterRollback(change, change.value != null && !cache.store.isLocal());
-            record(transaction, change);
-        } else {
-            skipAfterRollback(change, change.value == null);
-            if (change.value != null && !retention().evictsInDoubt()) {
-                removeAtRollback(transaction, change.scope);
-            }
-            change.isSent = true;
-            record(transaction, change);
-            Delivery.last(List.of(change), new Announcements(), Stages.DONE);
-        }
-        return change.first;
+    private WritePlan decide(Write write, Set<Fact> transaction) {
+        var store = cache.store;
+        return WriteRules.decide(
+                write,
+                new WriteRules.Cache(store.retention(), store.isLocal(), !store.allowsDelay(), hasDirectPuts),
+                transaction);
     }
 
-    /** A rollback has nothing to undo for a put that still waits, or for an eviction that is done. */
-    private void skipAfterRollback(CacheChange change, boolean needsNoUndo) {
-        if (needsNoUndo
-                && change.afterRollback == AfterRollback.EVICT
-                && !retention().evictsInDoubt()) {
-            change.afterRollback = AfterRollback.SKIP;
+    private static Set<Fact> factsOf(@Nullable CacheTransaction transaction) {
+        var facts = EnumSet.noneOf(Fact.class);
+        if (transaction != null) {
+            var outer = transaction.outer();
+            facts.add(Fact.EXISTS);
+            addIf(facts, Fact.ISOLATES, transaction.isolates());
+            addIf(facts, Fact.DEFERS, transaction.defers());
+            addIf(facts, Fact.SUSPENDED, Suspensions.include(transaction));
+            addIf(facts, Fact.READ_ONLY, transaction.isReadOnly());
+            addIf(facts, Fact.FAILED, hasFailed(transaction));
+            addIf(facts, Fact.ENDING, transaction.open().isEnding());
+            addIf(facts, Fact.OUTERMOST_ENDING, transaction.isEnding() && (outer == null || !outer.isolates()));
         }
+        return facts;
+    }
+
+    private static void addIf(Set<Fact> facts, Fact fact, boolean holds) {
+        if (holds) {
+            facts.add(fact);
+        }
+    }
+
+    /** Sends a change now, leaves it to its transaction, or does both. */
+    private CompletionStage<Boolean> submit(Write write, @Nullable CacheTransaction transaction, CacheChange change) {
+        var facts = factsOf(transaction);
+        var plan = decide(write, facts);
+        // The transaction's consent binds the caller, so it is asked last.
+        if (transaction != null && plan.timing() == Timing.AROUND_COMMIT && !transaction.defer()) {
+            facts.add(Fact.FORBIDS_DELAY);
+            plan = decide(write, facts);
+        }
+        change.planned(plan);
+        if (plan.countsAsLoad()) {
+            removeAtRollback(transaction, change.scope);
+        }
+        return switch (plan.timing()) {
+            case ONCE ->
+                plan.request() == Request.EVICT ? cache.changeOrPostpone(change.scope, change::evict) : Stages.DONE;
+            case NOW_AND_AT_END -> {
+                record(transaction, change);
+                Delivery.last(List.of(change), new Announcements(), Stages.DONE);
+                yield change.firstAnswer();
+            }
+            case AROUND_COMMIT -> {
+                if (facts.contains(Fact.ENDING)) {
+                    change.awaited();
+                }
+                record(transaction, change);
+                yield change.firstAnswer();
+            }
+            case AT_END -> {
+                record(transaction, change);
+                yield Stages.DONE;
+            }
+        };
     }
 
     private void record(@Nullable CacheTransaction transaction, CacheChange change) {
         if (transaction == null
                 || transaction.open().hasEnded()
-                || (change.isSent && !cache.has(Safeguard.EVICT_AT_END))) {
+                || (change.isSent() && !cache.has(Safeguard.EVICT_AT_END))) {
             return;
         }
         ChangeSet.of(transaction).add(change);

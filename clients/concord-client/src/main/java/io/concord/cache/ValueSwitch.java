@@ -2,7 +2,6 @@ package io.concord.cache;
 
 import io.concord.cache.adapter.LocalEntries;
 import io.concord.cache.adapter.LocalHits;
-import io.concord.cache.backend.OwnWrites;
 import io.concord.cache.backend.RefreshClaim;
 import io.concord.cache.backend.ValueStore;
 import io.concord.cache.local.LocalBackend;
@@ -23,12 +22,16 @@ final class ValueSwitch {
     private final @Nullable LocalValues local;
 
     /** @param entries null for a cache with {@code values=shared} */
-    ValueSwitch(SharedValues shared, @Nullable LocalBackend entries, OwnWrites writes) {
+    ValueSwitch(SharedValues shared, @Nullable LocalBackend entries, CacheState state) {
         this.shared = shared;
         this.entries = entries;
         this.local = entries == null
                 ? null
-                : new LocalValues(entries, writes, () -> isLocal() ? Optional.empty() : Optional.of(shared));
+                : new LocalValues(
+                        entries,
+                        state,
+                        () -> ChangeSet.hasPrivateState(state.policy, state),
+                        () -> isLocal() ? Optional.empty() : Optional.of(shared));
     }
 
     boolean isLocal() {

@@ -31,8 +31,8 @@ public record AsyncChanges(PlainDirectCache cache) {
     public CompletionStage<?> evictLoads() {
         return cache.changeAsync(transaction(), view -> {
             var now = new CacheTransaction();
-            cache.engine().in(new CallContext.Fixed(cache, now)).evictAtEnd(null);
-            view.evictAtEnd(null);
+            cache.engine().in(new CallContext.Fixed(cache, now)).evictAtEnd(null, EngineCache.Reason.CHANGE);
+            view.evictAtEnd(null, EngineCache.Reason.CHANGE);
             return now.end(Outcome.COMMITTED, part -> {});
         });
     }

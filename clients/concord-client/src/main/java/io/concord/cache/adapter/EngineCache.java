@@ -19,6 +19,16 @@ public interface EngineCache extends CachedResults {
     /** The step in which {@code getAsync} starts its loader, or begins to wait for another caller's load. Earlier steps only read. */
     interface AfterMiss extends Runnable {}
 
+    /** Why an adapter calls {@link #evictAtEnd}. */
+    enum Reason {
+        /** The key has changed. */
+        CHANGE,
+        /** The change may have been committed. This removes only copies, and with {@code preset=shared} only loads. */
+        COMMIT_IN_DOUBT,
+        /** The framework makes the change too late or not at all, or its key is unknown. This removes only local copies. */
+        PRECAUTION
+    }
+
     /** Call it once, when an adapter opens its cache. An implementation of the application gets none of the further abilities. */
     static EngineCache of(CachedResults results) {
         return results instanceof EngineCache own ? own : new ForwardingCache(results);
@@ -130,14 +140,7 @@ public interface EngineCache extends CachedResults {
      *
      * @param key null for all keys
      */
-    void evictAtEnd(@Nullable Object key);
-
-    /** Like {@link #evictAtEnd}, for a change that may not happen. It removes only copies, and with {@code preset=shared} only loads. */
-    default void evictInDoubt(@Nullable Object key) {
-        if (evictsInDoubt() || (hasSharedPreset() && !isLocal())) {
-            evictAtEnd(key);
-        }
-    }
+    void evictAtEnd(@Nullable Object key, Reason reason);
 
     /** Like {@link #whenReady}, but also completes when a read would stop waiting. */
     CompletionStage<?> whenReadyOrLate();

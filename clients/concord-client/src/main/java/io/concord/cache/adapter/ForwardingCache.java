@@ -122,9 +122,9 @@ public class ForwardingCache implements EngineCache {
     }
 
     @Override
-    public void evictAtEnd(@Nullable Object key) {
+    public void evictAtEnd(@Nullable Object key, Reason reason) {
         if (engine != null) {
-            engine.evictAtEnd(key);
+            engine.evictAtEnd(key, reason);
         }
     }
 

@@ -141,6 +141,14 @@ public final class PendingPut {
                 : this;
     }
 
+    /**
+     * Returns whether the adapter should mark this direct put {@link #asLoad} if its framework has made it for a cached method. Without a
+     * preset, a shared value needs no such mark, because its put after a miss is stored like a load.
+     */
+    public boolean mayBeLoadOfMethod(EngineCache cache) {
+        return followsMiss() && (cache.isLocal() || cache.hasSharedPreset());
+    }
+
     /** For a put after a miss that is certainly a load. */
     public PendingPut asLoad() {
         return with(Kind.LOAD, stamp);

@@ -25,9 +25,6 @@ public interface OwnWrites {
     /** Like {@link #isApplied()}, for one entry. */
     boolean isApplied(Scope scope);
 
-    /** Returns whether this thread's transaction has changes or loads of the cache that only it may see. */
-    boolean hasPrivateState();
-
     /** Completes when the writes under way have ended, and the failed ones were resent as evictions. */
     CompletionStage<?> flush();
 }

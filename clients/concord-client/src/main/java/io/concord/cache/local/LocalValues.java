@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -32,19 +33,28 @@ public final class LocalValues implements ValueStore, LocalHits {
     private final StoreConnection connection;
     private final CacheStatistics statistics;
     private final OwnWrites writes;
+    private final BooleanSupplier hasPrivateState;
     private final Lifetimes lifetimes;
     private final long refreshNanos;
     private final boolean hasPrefix;
     private final Supplier<Optional<ValueStore>> replacement;
 
-    /** A call continues in the {@code replacement} if it learns that the cluster is too old for local values. */
-    public LocalValues(LocalBackend entries, OwnWrites writes, Supplier<Optional<ValueStore>> replacement) {
+    /**
+     * @param hasPrivateState tells whether the thread's transaction has changes or loads of the cache that only it may see
+     * @param replacement a call continues there if it learns that the cluster is too old for local values
+     */
+    public LocalValues(
+            LocalBackend entries,
+            OwnWrites writes,
+            BooleanSupplier hasPrivateState,
+            Supplier<Optional<ValueStore>> replacement) {
         this.entries = entries;
         this.cache = entries.cache;
         this.map = entries.map;
         this.connection = entries.subscription.connection();
         this.statistics = entries.cluster.entries().statistics();
         this.writes = writes;
+        this.hasPrivateState = hasPrivateState;
         this.lifetimes = entries.lifetimes;
         this.refreshNanos = lifetimes.refreshNanos();
         this.hasPrefix = !entries.cluster.prefix().isEmpty();
@@ -71,7 +81,7 @@ public final class LocalValues implements ValueStore, LocalHits {
 
     @Override
     public @Nullable Object find(Object key) {
-        return writes.hasPrivateState() ? null : find(key, null, refreshNanos);
+        return hasPrivateState.getAsBoolean() ? null : find(key, null, refreshNanos);
     }
 
     private @Nullable Object find(Object key, @Nullable Object ifAbsent, long refreshAfterNanos) {

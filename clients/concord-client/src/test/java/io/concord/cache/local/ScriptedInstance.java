@@ -193,8 +193,8 @@ final class ScriptedInstance implements CallContext, ReportedStart, DatabaseSess
             case "derive" -> report(derive(key));
             case "evict" -> write(false, view -> view.evict(key));
             case "evict-now" -> write(true, view -> view.evict(key));
-            case "evict-at-end" -> view().evictAtEnd(key);
-            case "evict-in-doubt" -> view().evictInDoubt(key);
+            case "evict-at-end" -> view().evictAtEnd(key, EngineCache.Reason.CHANGE);
+            case "evict-in-doubt" -> view().evictAtEnd(key, EngineCache.Reason.COMMIT_IN_DOUBT);
             case "expect" -> view().expectChange(key, true);
             case "put" -> write(false, view -> ofMethod.start(view, key, value));
             case "put-now" -> write(true, view -> ofMethod.start(view, key, value));

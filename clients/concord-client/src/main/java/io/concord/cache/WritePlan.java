@@ -1,0 +1,50 @@
+package io.concord.cache;
+
+/**
+ * The steps of one write, as {@link WriteRules} has decided them.
+ *
+ * @param isPrivate whether the write's own transaction must not use the cache's entry until its end
+ * @param countsAsLoad whether a rollback removes the stored value as it does a load, whatever later changes the key gets
+ */
+record WritePlan(Request request, Timing timing, boolean isPrivate, AfterRollback afterRollback, boolean countsAsLoad) {
+    static WritePlan atEnd(Request request, boolean isPrivate, AfterRollback afterRollback) {
+        return new WritePlan(request, Timing.AT_END, isPrivate, afterRollback, false);
+    }
+
+    /** The message to the cluster. */
+    enum Request {
+        NONE,
+        EVICT,
+        /** Evicts the key, and then stores the value unless the key has another change. */
+        CHECKED_PUT,
+        /** Stores the value, whatever has happened to the key. */
+        PLAIN_PUT,
+        /** Stores the value unless the key has changed since its miss, and otherwise removes an existing entry. */
+        FILL,
+        /** Stores the value unless the key has one. */
+        CREATE
+    }
+
+    /** When the request leaves. */
+    enum Timing {
+        /** The end of the transaction does not repeat it. */
+        ONCE,
+        /** The end of the transaction repeats it, because a reader can load the old row until then. A plain put is repeated as an eviction. */
+        NOW_AND_AT_END,
+        /** It waits in the {@link ChangeSet}, which sends it before and after the commit. */
+        AROUND_COMMIT,
+        AT_END
+    }
+
+    /** The effect of a write whose transaction has not committed. */
+    enum AfterRollback {
+        /** The key is evicted. */
+        EVICT,
+        /** The value stays or is stored, as after a commit. */
+        STORE,
+        /** The put stores its value again if its transaction still clears the cache. */
+        STORE_AFTER_CLEAR,
+        /** Nothing is sent, unless the outcome of the transaction is unknown. */
+        SKIP
+    }
+}
