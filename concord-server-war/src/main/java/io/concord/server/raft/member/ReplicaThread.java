@@ -159,12 +159,15 @@ final class ReplicaThread implements AutoCloseable {
                     member.tick(now);
                 }
                 var before = member.status();
+                member.answerBeforeSync(now);
+                var answered = member.status();
+                report(before, answered);
                 member.settle(now);
                 var after = member.status();
                 if (after.lastIndex() != before.lastIndex() || after.commitIndex() != before.commitIndex()) {
                     moved = now;
                 }
-                report(before, after);
+                report(answered, after);
                 turnedMillis = nowMillis();
             }
         } catch (InterruptedException e) {

@@ -7,6 +7,8 @@ package io.concord.raft.consensus;
 public enum Safeguard {
     /** A leader counts disks to commit an entry only if the entry is of its own term (Raft §5.4.2, figure 8). */
     COMMIT_OWN_TERM_ONLY,
+    /** Before its next sync, a leader answers only the entries that a majority has synced, and not all that it has synced itself. */
+    ANSWER_COMMITTED_ONLY,
     /** A follower commits only entries that are known to equal the leader's in this term, and the leader reports only those. */
     COMMIT_VERIFIED_ONLY,
     /** An append replaces entries only from the first one that differs: a late append must not shorten the log (Raft §5.3). */

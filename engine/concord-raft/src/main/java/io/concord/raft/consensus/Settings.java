@@ -47,7 +47,7 @@ public record Settings(
         return new Settings(electionMillis, heartbeatMillis, appendBytesMax, windowBytesMax, autoReplace, fewer);
     }
 
-    boolean has(Safeguard safeguard) {
+    public boolean has(Safeguard safeguard) {
         return safeguards.contains(safeguard);
     }
 }

@@ -6,6 +6,7 @@ import io.concord.raft.consensus.Envelope;
 import io.concord.raft.consensus.MembershipCodec;
 import io.concord.raft.consensus.Message;
 import io.concord.raft.consensus.Proposed;
+import io.concord.raft.consensus.Safeguard;
 import io.concord.raft.consensus.Settings;
 import io.concord.raft.consensus.SnapshotMark;
 import io.concord.raft.storage.DurableStorage;
@@ -55,6 +56,7 @@ public final class Replica {
     private final SnapshotTransfers transfers;
     private final Digests digests;
     private volatile long appliedIndex;
+    private long syncedIndex;
     private long appliedTerm;
     private long appliedTimeMillis;
     private long firstLeaderCommitIndex = -1;
@@ -101,7 +103,7 @@ public final class Replica {
 
     /** Applies the entries that are known to be committed, without waiting for the first {@link #settle}. Sends nothing. */
     public void replay() {
-        apply();
+        applyUpTo(consensus.commitIndex());
         status = statusNow();
     }
 
@@ -221,20 +223,31 @@ public final class Replica {
         consensus.connected(ids, now);
     }
 
+    /**
+     * Lets a leader apply and answer what is committed already, so that those callers and leased reads do not wait for the sync of newer
+     * entries. Call it just before {@link #settle}. It does nothing unless this member has synced those entries itself, because the
+     * storage must not remember a commit beyond its log.
+     */
+    public void answerBeforeSync(long now) {
+        boolean keepsLeading = status.leads() && consensus.isLeader() && status.term() == consensus.term();
+        if (keepsLeading && consensus.commitIndex() <= syncedIndex && consensus.lastIndex() > syncedIndex) {
+            sendEarly();
+            adoptCluster();
+            answer(settings.has(Safeguard.ANSWER_COMMITTED_ONLY) ? consensus.commitIndex() : syncedIndex, now);
+            status = statusNow();
+        }
+    }
+
     /** Sends, syncs, applies and answers everything since the last call. */
     public void settle(long now) {
         sendEarly();
         storage.sync();
+        syncedIndex = storage.lastIndex();
         consensus.synced();
         adoptCluster();
         sendEarly();
         consensus.outbox().takeLate().forEach(host::send);
-        storage.formatLevel(formatLevel());
-        rememberCommitted(now);
-        apply();
-        noteLeader();
-        loseProposals();
-        consensus.outbox().takeReads().forEach(read -> reads.ready(read.id(), read.index()));
+        answer(consensus.commitIndex(), now);
         consensus.outbox().takeSnapshotsWanted().forEach(to -> transfers.send(to, now));
         if (snapshots.isDue(now)) {
             var membership = consensus.membershipAt(appliedIndex);
@@ -245,6 +258,15 @@ public final class Replica {
         }
         consensus.outbox().takeNotices().forEach(host::notice);
         status = statusNow();
+    }
+
+    private void answer(long lastIndex, long now) {
+        storage.formatLevel(formatLevel());
+        rememberCommitted(now);
+        applyUpTo(lastIndex);
+        noteLeader();
+        loseProposals();
+        consensus.outbox().takeReads().forEach(read -> reads.ready(read.id(), read.index()));
     }
 
     /** Publishes the lease first, because a message can report a commit, or let another member lead. */
@@ -352,9 +374,9 @@ public final class Replica {
         }
     }
 
-    private void apply() {
-        while (appliedIndex < consensus.commitIndex() && !machine.isPaused()) {
-            for (var entry : storage.entries(appliedIndex + 1, consensus.commitIndex(), APPLY_BYTES)) {
+    private void applyUpTo(long lastIndex) {
+        while (appliedIndex < lastIndex && !machine.isPaused()) {
+            for (var entry : storage.entries(appliedIndex + 1, lastIndex, APPLY_BYTES)) {
                 if (machine.isPaused()) {
                     return;
                 }

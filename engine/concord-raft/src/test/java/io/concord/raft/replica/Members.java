@@ -23,6 +23,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /** Replicas with disks in memory, on one thread. The test advances their time and messages step by step. */
 final class Members {
@@ -203,7 +204,11 @@ final class Members {
         }
 
         void propose(int bytes) {
-            replica.propose(new byte[bytes], now, outcome -> {});
+            propose(bytes, outcome -> {});
+        }
+
+        void propose(int bytes, Consumer<ProposalOutcome> whenDecided) {
+            replica.propose(new byte[bytes], now, whenDecided);
         }
 
         void checkpoint() {
@@ -231,6 +236,7 @@ final class Members {
             due.forEach(Runnable::run);
             replica.tick(now);
             replica.reportCommits();
+            replica.answerBeforeSync(now);
             replica.settle(now);
         }
 

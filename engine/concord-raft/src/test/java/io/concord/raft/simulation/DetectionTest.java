@@ -26,6 +26,7 @@ class DetectionTest {
             Bug.without(Safeguard.VOTE_ONCE, 2004),
             Bug.without(Safeguard.VOTE_FOR_COMPLETE_LOGS, 1002),
             Bug.without(Safeguard.COMMIT_VERIFIED_ONLY, 2004),
+            Bug.without(Safeguard.ANSWER_COMMITTED_ONLY, 1001),
             Bug.without(Safeguard.MATCH_PREVIOUS_ENTRY, 15),
             Bug.without(Safeguard.REPLACE_CONFLICTS_ONLY, 1002),
             Bug.without(Safeguard.CONFIRM_READS, 1022),

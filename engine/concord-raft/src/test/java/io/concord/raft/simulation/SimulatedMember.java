@@ -273,6 +273,7 @@ final class SimulatedMember {
                 replica.reportCommits();
             }
             var before = replica.status();
+            replica.answerBeforeSync(now);
             replica.settle(now);
             var status = replica.status();
             if (status.leads()) {
