@@ -9,6 +9,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.springframework.cache.annotation.CacheEvict;
 import org.springframework.cache.annotation.CachePut;
 import org.springframework.cache.annotation.Cacheable;
+import org.springframework.transaction.annotation.Transactional;
 
 /** The service of one instance of an application that keeps mutable beans in its caches. Its methods cost nothing. */
 public class Baskets {
@@ -72,6 +73,17 @@ public class Baskets {
     @CachePut(cacheNames = "baskets", key = "#p0")
     public Basket save(long id, long version) {
         return new Basket(id, version);
+    }
+
+    @CacheEvict("baskets")
+    public void remove(long id) {
+        // The annotation does the work.
+    }
+
+    @Transactional
+    @CacheEvict("baskets")
+    public void order(long id) {
+        // The annotations do the work.
     }
 
     @Cacheable("new-baskets")

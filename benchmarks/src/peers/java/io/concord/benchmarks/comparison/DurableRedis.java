@@ -9,7 +9,7 @@ import org.springframework.data.redis.cache.RedisCache;
 import org.springframework.data.redis.cache.RedisCacheConfiguration;
 import org.springframework.data.redis.cache.RedisCacheManager;
 
-/** Spring's caches on a Redis whose puts wait for one replica. {@code WAIT} blocks its connection, so each thread has its own. */
+/** Spring's caches on a Redis whose puts and evictions wait for one replica. {@code WAIT} blocks its connection, so each thread has its own. */
 final class DurableRedis extends RedisCacheManager {
     // Justification: the connections last as long as the program.
     @SuppressWarnings("ThreadLocalUsage")
@@ -36,10 +36,21 @@ final class DurableRedis extends RedisCacheManager {
             public void put(Object key, @Nullable Object value) {
                 var redis = connections.get();
                 redis.set(serializeCacheKey(createCacheKey(key)), serializeCacheValue(toStoreValue(value)));
-                if (redis.waitForReplication(1, Servers.CALL_TIMEOUT_MILLIS) < 1) {
-                    throw new IllegalStateException("no replica has confirmed a put");
-                }
+                awaitReplica(redis);
+            }
+
+            @Override
+            public void evict(Object key) {
+                var redis = connections.get();
+                redis.del(serializeCacheKey(createCacheKey(key)));
+                awaitReplica(redis);
             }
         };
+    }
+
+    private static void awaitReplica(RedisCommands<byte[], byte[]> redis) {
+        if (redis.waitForReplication(1, Servers.CALL_TIMEOUT_MILLIS) < 1) {
+            throw new IllegalStateException("no replica has confirmed a write");
+        }
     }
 }

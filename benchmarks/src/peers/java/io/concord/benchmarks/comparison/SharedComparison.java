@@ -4,18 +4,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cache.CacheManager;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.transaction.annotation.EnableTransactionManagement;
 
-/** Compares {@code preset=shared} with Redis: hits, misses and puts of a mutable bean in two instances. */
+/** Compares {@code preset=shared} with Redis: hits, misses, puts and evictions of a mutable bean in two instances. */
 public final class SharedComparison {
 
     private static final int CALLERS = 16;
+    private static final int FILLERS = 64;
     private static final int KEYS = 2_000;
+    private static final long FIRST_EVICTED = 3L * KEYS;
     private static final int SHOPS = 20;
 
     /** A row of the table. */
@@ -25,7 +29,9 @@ public final class SharedComparison {
         MISSES("misses"),
         LONE_MISSES("misses of one caller"),
         PUTS("puts"),
-        PUTS_AND_READS("a put, then a read in the other instance");
+        PUTS_AND_READS("a put, then a read in the other instance"),
+        EVICTIONS("evictions"),
+        TRANSACTIONAL_EVICTIONS("evictions with `@Transactional`");
 
         private final String title;
 
@@ -33,6 +39,9 @@ public final class SharedComparison {
             this.title = title;
         }
     }
+
+    @EnableTransactionManagement
+    static class Transactions {}
 
     private SharedComparison() {}
 
@@ -49,8 +58,8 @@ public final class SharedComparison {
         var durable = new Shop("durable Redis", () -> new DurableRedis(replicated));
         var redis = new Shop("Redis without a disk", () -> CacheManagers.redis(plain));
         var json = new Shop(redis.title, () -> CacheManagers.redisWithJson(plain));
-        concord.fill(turns);
-        redis.fill(turns);
+        concord.fill(turns, 0);
+        redis.fill(turns, 0);
         var table = new Table("calls a second", List.of(concord.title, durable.title, redis.title));
         var peers = Map.of(Work.HITS, List.of(redis), Work.LARGE_HITS, List.of(json));
         turns.measure(
@@ -72,6 +81,9 @@ public final class SharedComparison {
         private final List<Baskets> instances;
         private final AtomicLong counter = new AtomicLong();
 
+        /** The number of entries that this turn has not evicted yet. */
+        private final AtomicInteger unevicted = new AtomicInteger();
+
         Shop(String title, Supplier<CacheManager> managers) {
             this.title = title;
             instances = List.of(instance(managers.get()), instance(managers.get()));
@@ -80,15 +92,15 @@ public final class SharedComparison {
         private static Baskets instance(CacheManager manager) {
             var context = new AnnotationConfigApplicationContext();
             Beans.enableCaching(context, manager);
-            context.registerBean(Baskets.class);
+            context.register(Transactions.class, SimulatedTransactions.class, Baskets.class);
             context.refresh();
             return context.getBean(Baskets.class);
         }
 
-        void fill(Turns turns) throws InterruptedException, ExecutionException {
-            turns.inParallel(CALLERS, first -> {
-                for (int id = first; id < KEYS; id += CALLERS) {
-                    instances.get(0).save(id, 1);
+        void fill(Turns turns, long firstId) throws InterruptedException, ExecutionException {
+            turns.inParallel(FILLERS, first -> {
+                for (int id = first; id < KEYS; id += FILLERS) {
+                    instances.get(0).save(firstId + id, 1);
                 }
             });
         }
@@ -104,6 +116,8 @@ public final class SharedComparison {
                     var saved = own.save(2 * KEYS + idOf(caller), counter.incrementAndGet());
                     read(instances.get(1 - caller % 2), saved.id, saved.version);
                 }
+                case EVICTIONS -> own.remove(FIRST_EVICTED + unevicted.decrementAndGet());
+                case TRANSACTIONAL_EVICTIONS -> own.order(FIRST_EVICTED + unevicted.decrementAndGet());
             }
         }
 
@@ -147,6 +161,17 @@ public final class SharedComparison {
         @Override
         void call(int caller) {
             shop.call(work, caller);
+        }
+
+        /** Each eviction finds an entry, because Redis neither syncs nor replicates the removal of an absent key. */
+        @Override
+        long callForOneTurn(Turns turns) throws InterruptedException, ExecutionException {
+            if (work != Work.EVICTIONS && work != Work.TRANSACTIONAL_EVICTIONS) {
+                return super.callForOneTurn(turns);
+            }
+            shop.fill(turns, FIRST_EVICTED);
+            shop.unevicted.set(KEYS);
+            return callWhile(turns, turns.length().toNanos(), () -> shop.unevicted.get() >= CALLERS);
         }
 
         /** A full cache would store no load, and its misses would look fast. */
