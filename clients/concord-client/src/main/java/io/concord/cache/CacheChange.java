@@ -47,6 +47,8 @@ public final class CacheChange {
     private volatile boolean isPrivate;
     private volatile boolean isAwaited;
     private volatile boolean isSent;
+    private volatile boolean followsCommit;
+    private volatile boolean isSpelling;
     private volatile AfterRollback afterRollback = AfterRollback.EVICT;
 
     /** The value of a put, while no other change of its key has come after the stamp. */
@@ -81,6 +83,13 @@ public final class CacheChange {
     public static CacheChange evicting(
             CacheState cache, Scope scope, @Nullable Supplier<CompletionStage<Boolean>> removal) {
         return new CacheChange(cache, scope, Kind.CHANGE, removal);
+    }
+
+    /** Returns the eviction of one of the {@link OtherSpellings} of a key. It is a part of that key's change. */
+    static CacheChange ofSpelling(CacheState cache, Scope name, Supplier<CompletionStage<Boolean>> removal) {
+        var change = evicting(cache, name, removal);
+        change.isSpelling = true;
+        return change;
     }
 
     /** Returns the eviction of a scope that was changed already, for the end of a transaction. */
@@ -148,6 +157,7 @@ public final class CacheChange {
         isPrivate = plan.isPrivate();
         afterRollback = plan.afterRollback();
         isSent = plan.timing() != WritePlan.Timing.AROUND_COMMIT;
+        followsCommit = plan.timing() == WritePlan.Timing.AFTER_COMMIT;
     }
 
     /** Notes that the caller gets a failure of the last batch through {@link #firstAnswer}, unless the change was sent before. */
@@ -170,16 +180,17 @@ public final class CacheChange {
         first.complete(false);
     }
 
+    /** Notes that this change takes the place of an earlier one of its scope. */
+    void follows(CacheChange earlier) {
+        stampAfter = Math.max(stampAfter, earlier.stampAfter);
+        isSpelling &= earlier.isSpelling;
+    }
+
     /** Notes that a later change of its transaction has taken the place of this one. */
     void superseded() {
         if (!isSent) {
             released();
         }
-    }
-
-    /** Notes the {@link #stampAfter} of the change that this one supersedes. */
-    void follows(long earlierStamp) {
-        stampAfter = Math.max(stampAfter, earlierStamp);
     }
 
     /** Drops the value of a put. */
@@ -222,6 +233,7 @@ public final class CacheChange {
             repeated.afterRollback = AfterRollback.EVICT;
         }
         repeated.isPrivate |= isolates;
+        repeated.followsCommit = false;
         return repeated;
     }
 
@@ -246,6 +258,15 @@ public final class CacheChange {
 
     boolean isSent() {
         return isSent;
+    }
+
+    /** Returns whether the change was sent after the database had ended its transaction. */
+    boolean followsCommit() {
+        return followsCommit;
+    }
+
+    boolean isSpelling() {
+        return isSpelling;
     }
 
     boolean isPut() {

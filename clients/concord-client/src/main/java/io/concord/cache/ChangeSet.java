@@ -56,6 +56,9 @@ public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches 
     /** The changes that the next announcement includes, although the set does not have them yet. */
     private final Set<Delivery.Planned> planned = new LinkedHashSet<>();
 
+    /** The puts that have left after the commit, outside of the last batch. Each fails if it has met an outage. */
+    private final List<CompletionStage<?>> latePuts = new ArrayList<>(0);
+
     private CommitWait commitWait = CommitWait.NONE;
 
     private boolean hasAnnounced;
@@ -181,7 +184,10 @@ public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches 
                     .filter(other -> other.cache().equals(change.cache) && other.scope() instanceof Scope.One)
                     .forEach(this::remove);
         }
-        change.follows(stampAfter(change.cache, change.scope));
+        var earlier = changes.get(target);
+        if (earlier != null) {
+            change.follows(earlier);
+        }
         remove(target);
         changes.put(target, change);
         var key = localKey(change.cache, change.scope);
@@ -220,6 +226,11 @@ public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches 
         var all = cache.store.isLocal() ? filledLocally : filled;
         all.add(new Target(
                 cache, all.size() < TARGETS_MAX || !cache.store.retention().evictsInDoubt() ? scope : Scope.ALL));
+    }
+
+    /** Lets the last batch wait for a put. Until that put is stored, a reader can rebuild an evicted entry from the old value. */
+    synchronized void sendLastAfter(CompletionStage<?> put) {
+        latePuts.add(put);
     }
 
     /** Forgets the change and the load of an entry that was overwritten since. Returns whether the set still clears its cache. */
@@ -367,7 +378,12 @@ public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches 
 
     @Override
     public synchronized boolean needsSettling() {
-        return !isSettled && (changes.size() > 1 || changes.values().stream().anyMatch(change -> !change.isSent()));
+        return !isSettled && (keys() > 1 || changes.values().stream().anyMatch(change -> !change.isSent()));
+    }
+
+    /** Counts the changed keys. A reader can rebuild one entry from another, but not from another spelling of its own key. */
+    private long keys() {
+        return changes.values().stream().filter(change -> !change.isSpelling()).count();
     }
 
     @Override
@@ -396,7 +412,7 @@ public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches 
                     .map(change -> CacheChange.evicting(change.cache, change.scope, null))
                     .toList();
         }
-        Delivery.last(evictions, new Announcements(), Stages.DONE);
+        Delivery.now(evictions);
     }
 
     @Override
@@ -423,6 +439,17 @@ public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches 
                 : List.of();
     }
 
+    /**
+     * Sends all changes, also those that were sent before. Only a single eviction that has followed its commit needs no repetition. In these
+     * cases, a reader can still have stored a stale value after it:
+     *
+     * <ul>
+     *   <li>The outcome is unknown, so the database can have committed later.
+     *   <li>The transaction has changed a further key, from whose old value the reader has rebuilt the entry.
+     *   <li>An announcement is open. If it ended before the eviction, the reader could rebuild an announced key from the old value.
+     *   <li>An outer transaction is open. It repeats the eviction at its own end.
+     * </ul>
+     */
     @Override
     public CompletionStage<?> end(Outcome outcome, @Nullable CacheTransaction outer) {
         if (outcome == Outcome.ROLLED_BACK) {
@@ -438,7 +465,11 @@ public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches 
             }
             shrink();
             endPrivateState();
-            due = List.copyOf(changes.values());
+            boolean isComplete = outcome == Outcome.COMMITTED
+                    && keys() + latePuts.size() <= 1
+                    && announcements.isEmpty()
+                    && changes.values().stream().allMatch(CacheChange::followsCommit);
+            due = isComplete ? List.of() : List.copyOf(changes.values());
         }
         var sent = sendLast(due);
         if (outer != null) {
@@ -475,7 +506,10 @@ public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches 
     private CompletionStage<?> sendLast(List<CacheChange> due) {
         Announcements ended;
         CommitWait announcing;
+        CompletionStage<?> puts;
         synchronized (this) {
+            puts = due.isEmpty() ? Stages.DONE : Stages.all(latePuts, put -> put);
+            latePuts.clear();
             ended = announcements;
             announcing = commitWait;
             announcements = ended.next();
@@ -484,7 +518,7 @@ public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches 
             planned.clear();
         }
         var unawaited = due.stream().filter(change -> !change.isAwaited()).toList();
-        var ends = Delivery.last(due, ended, announcing.ended());
+        var ends = Delivery.last(due, ended, announcing.ended(), puts);
         return CompletableFuture.allOf(
                 Stages.all(
                         unawaited,

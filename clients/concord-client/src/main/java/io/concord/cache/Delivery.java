@@ -37,15 +37,24 @@ final class Delivery {
         this.announcements = announcements;
     }
 
+    /** Sends changes that no transaction has announced. */
+    static void now(List<CacheChange> changes) {
+        last(changes, new Announcements(), Stages.DONE, Stages.DONE);
+    }
+
     /**
      * Sends changes and ends the announcements. Returns the end of each change. This instance's reads of the entries wait until then.
      *
      * @param announcing an announcement that the commit has not waited for. Its timeout also ends the changes, so that the two do not add up
+     * @param earlier the writes that must end first
      */
     static Map<CacheChange, CompletionStage<Boolean>> last(
-            List<CacheChange> changes, Announcements announcements, CompletionStage<?> announcing) {
+            List<CacheChange> changes,
+            Announcements announcements,
+            CompletionStage<?> announcing,
+            CompletionStage<?> earlier) {
         var delivery = new Delivery(CacheChange.postponeInOutage(changes), true, announcements);
-        var free = delivery.whenFree();
+        var free = delivery.whenFree().thenCompose(ready -> earlier);
         return delivery.start(() -> delivery.untilOutage(
                 announcing,
                 free.thenCompose(ready -> delivery.evict(1)).whenComplete((done, failure) -> announcements.endRest())));

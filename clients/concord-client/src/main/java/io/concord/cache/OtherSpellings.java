@@ -66,10 +66,8 @@ record OtherSpellings(ClusterBackend cluster, KeySpellings spellings, KeyMismatc
         return cluster.requests().connection().together(() -> {
             var found = change.get();
             for (var name : names) {
-                Supplier<CompletionStage<Boolean>> removal = () -> remove(name, isPut);
                 found = found.thenCombine(
-                        isPut ? call.evictBesidePut(name, removal) : call.evictAlias(name, removal),
-                        Boolean::logicalOr);
+                        call.evictSpelling(name, isPut, () -> remove(name, isPut)), Boolean::logicalOr);
             }
             return found;
         });

@@ -261,7 +261,7 @@ public record TransactionalCall(
         if (cache.policy.isOffline()) {
             repeat(transaction, slot.scope());
         }
-        return cache.changeOrPostpone(slot.scope(), () -> {
+        var put = cache.changeOrPostpone(slot.scope(), () -> {
                     var all = allTags(slot, value, tags);
                     keepAfterEnd(transaction, slot, value, all);
                     return slot.put(value, all);
@@ -271,6 +271,10 @@ public record TransactionalCall(
                         repeat(transaction, slot.scope());
                     }
                 });
+        if (transaction != null && transaction.open().isEnding() && !cache.store.isLocal()) {
+            ChangeSet.of(transaction).sendLastAfter(cache.availability.after(put.handle((done, failure) -> true)));
+        }
+        return put;
     }
 
     /** See {@link io.concord.cache.adapter.EngineCache#evictForResult}. */
@@ -404,12 +408,10 @@ public record TransactionalCall(
         return evict(slot.scope(), null);
     }
 
-    /** Like {@link #evictAlias}, for one of the {@link OtherSpellings} of a put. */
-    CompletionStage<Boolean> evictBesidePut(Key name, Supplier<CompletionStage<Boolean>> removal) {
-        return submit(
-                Write.SPELLING_OF_PUT,
-                transactionOfChange(),
-                CacheChange.evicting(cache, new Scope.One(name), removal));
+    /** Evicts one of the {@link OtherSpellings} of a key that is put or evicted. */
+    CompletionStage<Boolean> evictSpelling(Key name, boolean isOfPut, Supplier<CompletionStage<Boolean>> removal) {
+        var change = CacheChange.ofSpelling(cache, new Scope.One(name), removal);
+        return submit(isOfPut ? Write.SPELLING_OF_PUT : Write.EVICTION, transactionOfChange(), change);
     }
 
     /** Evicts another name of a key. */
@@ -507,9 +509,9 @@ public record TransactionalCall(
         return switch (plan.timing()) {
             case ONCE ->
                 plan.request() == Request.EVICT ? cache.changeOrPostpone(change.scope, change::evict) : Stages.DONE;
-            case NOW_AND_AT_END -> {
+            case NOW_AND_AT_END, AFTER_COMMIT -> {
                 record(transaction, change);
-                Delivery.last(List.of(change), new Announcements(), Stages.DONE);
+                Delivery.now(List.of(change));
                 yield change.firstAnswer();
             }
             case AROUND_COMMIT -> {

@@ -31,6 +31,8 @@ record WritePlan(Request request, Timing timing, boolean isPrivate, AfterRollbac
         ONCE,
         /** The end of the transaction repeats it, because a reader can load the old row until then. A plain put is repeated as an eviction. */
         NOW_AND_AT_END,
+        /** It leaves now, after the database has ended the transaction. {@link ChangeSet#end} says when it is repeated all the same. */
+        AFTER_COMMIT,
         /** It waits in the {@link ChangeSet}, which sends it before and after the commit. */
         AROUND_COMMIT,
         AT_END

@@ -17,6 +17,7 @@ import java.util.Set;
  * write               if                                        request      timing          after a rollback
  * ------------------- ----------------------------------------- ------------ --------------- -----------------------------
  * eviction, clear     it can wait (1)                           EVICT        AROUND_COMMIT   EVICT
+ *                     preset=shared, the transaction is ending  EVICT        AFTER_COMMIT    SKIP
  *                     otherwise                                 EVICT        NOW_AND_AT_END  EVICT copies, else SKIP
  * spelling of a put   the outermost transaction has committed   EVICT        ONCE
  *                     otherwise                                 as an eviction
@@ -146,9 +147,12 @@ final class WriteRules {
 
     private static WritePlan eviction(Cache cache, Set<Fact> transaction) {
         boolean isPrivate = transaction.contains(Fact.ISOLATES);
-        return canWait(cache, transaction)
-                ? new WritePlan(Request.EVICT, Timing.AROUND_COMMIT, isPrivate, AfterRollback.EVICT, false)
-                : new WritePlan(Request.EVICT, Timing.NOW_AND_AT_END, isPrivate, evictCopies(cache), false);
+        if (canWait(cache, transaction)) {
+            return new WritePlan(Request.EVICT, Timing.AROUND_COMMIT, isPrivate, AfterRollback.EVICT, false);
+        }
+        boolean followsCommit = cache.retention.evictionsActAtOnce() && transaction.contains(Fact.ENDING);
+        var timing = followsCommit ? Timing.AFTER_COMMIT : Timing.NOW_AND_AT_END;
+        return new WritePlan(Request.EVICT, timing, isPrivate, evictCopies(cache), false);
     }
 
     private static WritePlan evictionAtEnd(Cache cache) {

@@ -30,6 +30,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.LongStream;
@@ -130,11 +131,7 @@ final class ScriptedInstance implements CallContext, ReportedStart, DatabaseSess
             case "commit" -> end(Outcome.COMMITTED);
             case "rollback" -> end(Outcome.ROLLED_BACK);
             case "unknown" -> end(Outcome.UNKNOWN);
-            case "at-end" ->
-                transactions.element().atEnd(words, outcome -> {
-                    run(words.subList(1, words.size()));
-                    return CompletableFuture.completedFuture(true);
-                });
+            case "at-end" -> atEnd(words.subList(1, words.size()));
             case "method" -> ofMethod = PendingPut.ofMethod(new CallContext.Fixed(this, transaction()), view(), cache);
             case "clear" -> write(false, EngineCache::clear);
             case "evict-tag" -> evictTag(argument);
@@ -261,6 +258,17 @@ final class ScriptedInstance implements CallContext, ReportedStart, DatabaseSess
         hasReportedStart = !kind.equals("estimated");
         began = began.isPresent() || kind.equals("call") ? began : OptionalLong.of(System.nanoTime());
         transactions.push(transaction);
+    }
+
+    /** Runs a step after the database has ended the transaction, as Spring's annotations do. An outer transaction repeats only its changes. */
+    private void atEnd(List<String> step) {
+        var isDue = new AtomicBoolean(true);
+        transactions.element().atEnd(isDue, outcome -> {
+            if (isDue.getAndSet(false)) {
+                run(step);
+            }
+            return CompletableFuture.completedFuture(true);
+        });
     }
 
     private void end(Outcome outcome) {
