@@ -152,6 +152,13 @@
       <version>${guava.version}</version>
       <scope>test</scope>
     </dependency>
+    <!-- Lets a test throw errors in the client's threads. -->
+    <dependency>
+      <groupId>net.bytebuddy</groupId>
+      <artifactId>byte-buddy-agent</artifactId>
+      <version>${byte-buddy-agent.version}</version>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit</artifactId>
@@ -173,6 +180,7 @@
                 <exclude>AdapterArchitectureTest</exclude>
                 <exclude>OutageTest</exclude>
                 <exclude>RestartTest</exclude>
+                <exclude>ThreadErrorsTest</exclude>
                 <exclude>UnreachableClusterTest</exclude>
               </excludes>
               <additionalClasspathDependencies>

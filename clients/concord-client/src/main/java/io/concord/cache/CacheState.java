@@ -283,7 +283,8 @@ public final class CacheState implements OwnWrites {
     private <T> CompletionStage<T> started(Scope scope, Supplier<CompletionStage<T>> write) {
         boolean appliesAtOnce = store.appliesAtOnce(scope);
         forget(scope);
-        var ended = Stages.of(write)
+        var ended = availability
+                .guarded(Stages.of(write))
                 .whenComplete((done, failure) -> {
                     store.stamp();
                     availability.note(failure);

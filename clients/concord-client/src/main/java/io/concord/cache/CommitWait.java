@@ -25,8 +25,9 @@ record CommitWait(CompletionStage<?> arrived, @Nullable CacheState strictest) {
         for (var cache : caches) {
             strict = strict == null || cache.availability.rollsBack() ? cache : strict;
         }
+        var guarded = strict == null ? announcement : strict.availability.guarded(announcement);
         return new CommitWait(
-                CompletableFuture.allOf(arrived.toCompletableFuture(), announcement.toCompletableFuture()), strict);
+                CompletableFuture.allOf(arrived.toCompletableFuture(), guarded.toCompletableFuture()), strict);
     }
 
     /** Never fails. */

@@ -4,9 +4,7 @@ import io.concord.transport.runtime.Pools;
 import io.concord.transport.runtime.Timer;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
@@ -29,18 +27,11 @@ record ManagerThreads(Executor steps, Executor loads, Timer timer, Runnable shut
         var alarms = Pools.timer(named("concord-alarm-", loader));
         // Timeouts after close can be dropped, because closing the connection fails all waiting operations.
         alarms.setRejectedExecutionHandler((task, pool) -> {});
-        return new ManagerThreads(steps, loads, timer(alarms), () -> {
+        return new ManagerThreads(steps, loads, (nanos, task) -> Pools.schedule(alarms, nanos, task), () -> {
             steps.shutdown();
             loads.shutdown();
             alarms.shutdownNow();
         });
-    }
-
-    private static Timer timer(ScheduledThreadPoolExecutor alarms) {
-        return (nanos, task) -> {
-            var scheduled = alarms.schedule(task, nanos, TimeUnit.NANOSECONDS);
-            return () -> scheduled.cancel(false);
-        };
     }
 
     private static ThreadFactory named(String name, @Nullable ClassLoader loader) {

@@ -5,6 +5,7 @@ import io.concord.transport.runtime.Failure;
 import io.concord.transport.runtime.Timeouts;
 import io.concord.transport.runtime.TransportEnvironment;
 import io.concord.transport.token.TokenSource;
+import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +22,9 @@ import org.jspecify.annotations.Nullable;
  * one. A single lock guards everything; it is not held while requests are encoded or sent, nor while stages are completed.
  */
 final class Dispatcher implements AutoCloseable {
+    private static final System.Logger LOG = System.getLogger(Dispatcher.class.getName());
     private static final long PAUSE_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
+    private static final long REBUILD_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
     /** A request with fewer operations costs about as much as an empty one. */
     private static final int SMALL_BATCH = 16;
@@ -33,9 +37,9 @@ final class Dispatcher implements AutoCloseable {
     private final Exchange exchange;
     private final Endpoints endpoints;
     private final Attempts attempts;
-    private final OperationQueue queue;
     private final @Nullable Timeouts timeouts;
-    private final BatchLinger linger = new BatchLinger();
+    private volatile OperationQueue queue;
+    private BatchLinger linger = new BatchLinger();
     private @Nullable Alarm alarm;
     private Runnable cancelGathering = () -> {};
     private boolean workerStarted;
@@ -69,6 +73,17 @@ final class Dispatcher implements AutoCloseable {
 
     /** Queues operations. The stage of one fails at once if a limit is reached or the connection is closed. */
     void submit(PendingOperation... operations) {
+        try {
+            enqueue(operations);
+        } catch (Error e) {
+            rebuildAfter(e, queue, List.of());
+            for (var pending : operations) {
+                pending.stage().completeExceptionally(e);
+            }
+        }
+    }
+
+    private void enqueue(PendingOperation[] operations) {
         var refusals = new HashMap<PendingOperation, Failure>();
         boolean sendsNow = false;
         synchronized (lock) {
@@ -176,15 +191,47 @@ final class Dispatcher implements AutoCloseable {
 
     /** Sends operations while some are ready and an endpoint can take a request. */
     private void sendReady() {
-        for (var batch = nextBatch(); batch != null; batch = nextBatch()) {
-            send(batch);
+        var source = queue;
+        try {
+            for (var batch = nextBatch(source); batch != null; batch = nextBatch(source)) {
+                send(batch, source);
+            }
+        } catch (Error e) {
+            rebuildAfter(e, source, List.of());
         }
     }
 
-    private @Nullable Batch nextBatch() {
+    /**
+     * An error can leave a lane or an endpoint waiting for a request that never ends. So the dispatcher forgets its requests, and resends
+     * the open operations with their request ids, as after a broken connection.
+     *
+     * @param answered operations that may have left the queue, although their stages are open
+     */
+    private void rebuildAfter(Throwable error, OperationQueue broken, List<PendingOperation> answered) {
+        environment.timer().after(REBUILD_NANOS, () -> {
+            List<PendingOperation> done;
+            synchronized (lock) {
+                done = Stream.concat(answered.stream(), broken.all().stream())
+                        .filter(PendingOperation::isDone)
+                        .toList();
+                if (queue == broken) {
+                    endpoints.all().forEach(Endpoint::forgetRequests);
+                    linger = new BatchLinger();
+                    awaitsEndpoint = false;
+                    queue = broken.rebuilt();
+                }
+                setAlarm();
+            }
+            complete(done);
+            environment.worker().execute(this::sendReady);
+        });
+        LOG.log(Level.WARNING, "a request of the Concord client has failed, and will be resent", error);
+    }
+
+    private @Nullable Batch nextBatch(OperationQueue source) {
         synchronized (lock) {
             workerStarted = false;
-            if (closed || !queue.hasReady()) {
+            if (closed || queue != source || !queue.hasReady()) {
                 return null;
             }
             var endpoint = endpoints.usable(environment.now());
@@ -197,7 +244,7 @@ final class Dispatcher implements AutoCloseable {
         }
     }
 
-    private void send(Batch batch) {
+    private void send(Batch batch, OperationQueue source) {
         long sentNanos = environment.now();
         batch.addressTo(exchange.cluster().current());
         tokens.current()
@@ -210,14 +257,21 @@ final class Dispatcher implements AutoCloseable {
                                 environment.now(),
                                 settings.timeout().toNanos())))
                 .exceptionally(Reasons::notSent)
-                .thenAccept(answer -> answered(batch, answer, environment.now() - sentNanos));
+                .thenAccept(answer -> answered(batch, source, answer, environment.now() - sentNanos))
+                .exceptionally(failure -> {
+                    rebuildAfter(failure, source, batch.operations());
+                    return null;
+                });
     }
 
-    private void answered(Batch batch, Answer answer, long roundTripNanos) {
+    private void answered(Batch batch, OperationQueue source, Answer answer, long roundTripNanos) {
         var renewed = answer.refusesToken() && tokens.renew(batch.token());
         List<PendingOperation> done;
         boolean sendsNow;
         synchronized (lock) {
+            if (queue != source) {
+                return;
+            }
             long pauseNanos = attempts.end(batch, answer, renewed);
             var again = resendAfterRecalls(queue.settle(batch));
             if (again.isEmpty()) {
@@ -288,13 +342,18 @@ final class Dispatcher implements AutoCloseable {
 
     /** Makes a change under the lock after a while. If it returns true, a worker then sends what is ready. The result cancels it. */
     private Runnable later(long nanos, BooleanSupplier change) {
+        var source = queue;
         return environment.timer().after(nanos, () -> {
-            boolean sendsNow;
-            synchronized (lock) {
-                sendsNow = change.getAsBoolean();
-            }
-            if (sendsNow) {
-                environment.worker().execute(this::sendReady);
+            try {
+                boolean sendsNow;
+                synchronized (lock) {
+                    sendsNow = queue == source && change.getAsBoolean();
+                }
+                if (sendsNow) {
+                    environment.worker().execute(this::sendReady);
+                }
+            } catch (Error e) {
+                rebuildAfter(e, source, List.of());
             }
         });
     }

@@ -45,6 +45,11 @@ final class Endpoint {
         inBackground -= isInBackground ? 1 : 0;
     }
 
+    void forgetRequests() {
+        inFlight = 0;
+        inBackground = 0;
+    }
+
     boolean isFailing() {
         return failures > 0;
     }

@@ -53,6 +53,7 @@ final class HttpExchange implements Exchange, AutoCloseable {
     private final ClusterIdentity cluster = new ClusterIdentity();
     private final Timer timer;
     private final Executor aside;
+    private final Executor httpThreads;
     private final HostNames names;
     private final Map<Object, Runnable> underWay = new ConcurrentHashMap<>();
     private final Set<String> answering = ConcurrentHashMap.newKeySet();
@@ -65,7 +66,8 @@ final class HttpExchange implements Exchange, AutoCloseable {
         this.timer = threads.timer();
         this.aside = threads.callbacks();
         this.names = names;
-        this.end = new HttpClientExecutor(threads.callbacks());
+        this.httpThreads = threads.http();
+        this.end = new HttpClientExecutor(httpThreads);
         this.clients = HttpClients.builder(settings.connectTimeout(), tls).proxy(names.proxies());
         this.client = clients.executor(end).build();
     }
@@ -82,7 +84,7 @@ final class HttpExchange implements Exchange, AutoCloseable {
 
     /** Like {@link #post}. It needs a client of its own, because no request can bypass the JDK's pool of connections. */
     CompletableFuture<Answer> postOnNewConnection(URI endpoint, Optional<String> token, Post post) {
-        var ownEnd = new HttpClientExecutor(aside);
+        var ownEnd = new HttpClientExecutor(httpThreads);
         HttpClient own;
         synchronized (this) {
             own = client == null ? null : clients.executor(ownEnd).build();
@@ -144,6 +146,9 @@ final class HttpExchange implements Exchange, AutoCloseable {
 
     /** If the connection to an endpoint breaks before its first answer, finds out on another thread whether it requires TLS. */
     private CompletableFuture<Answer> notServed(Throwable failure, URI endpoint) {
+        if (end.hasLostSelector()) {
+            reconnect(() -> {});
+        }
         var kind = TransportFailure.of(failure);
         return kind != TransportFailure.BROKEN || isSuspended || answering.contains(endpoint.getAuthority())
                 ? CompletableFuture.completedFuture(Reasons.notServed(kind, failure, endpoint))
@@ -226,7 +231,7 @@ final class HttpExchange implements Exchange, AutoCloseable {
             if (ended == null) {
                 return;
             }
-            var newEnd = new HttpClientExecutor(aside);
+            var newEnd = new HttpClientExecutor(httpThreads);
             client = clients.executor(newEnd).build();
             oldEnd = end;
             end = newEnd;
@@ -239,7 +244,7 @@ final class HttpExchange implements Exchange, AutoCloseable {
 
     synchronized void resume() {
         if (isSuspended) {
-            end = new HttpClientExecutor(aside);
+            end = new HttpClientExecutor(httpThreads);
             client = clients.executor(end).build();
             isSuspended = false;
         }

@@ -5,6 +5,7 @@ import io.concord.core.operation.DataOperation;
 import io.concord.core.operation.Hold;
 import io.concord.core.operation.Outcome;
 import io.concord.core.operation.Reply;
+import io.concord.core.operation.Subscribe;
 import io.concord.core.protocol.batch.BatchOperation;
 import io.concord.core.protocol.batch.BatchOutcome;
 import io.concord.core.protocol.client.ClientInstance;
@@ -17,6 +18,7 @@ import io.concord.telemetry.ClusterStatus;
 import io.concord.telemetry.Telemetry;
 import io.concord.transport.http.HostNames;
 import io.concord.transport.http.Tls;
+import io.concord.transport.runtime.Backstop;
 import io.concord.transport.runtime.ClientThreads;
 import io.concord.transport.runtime.Failure;
 import io.concord.transport.runtime.Timeouts;
@@ -51,9 +53,18 @@ import org.jspecify.annotations.Nullable;
  * the cluster.
  */
 public final class HttpStoreConnection implements StoreConnection, Suspendable {
+    /** Leaves the first word to the usual timeout, which knows more about the outcome. */
+    private static final Duration BACKSTOP_MARGIN = Duration.ofSeconds(1);
+
+    /** A notice can outlast its timeout by three leases. */
+    private static final Duration NOTICE_EXTENSION = Duration.ofMillis(3 * Subscribe.LEASE_MILLIS);
+
     private final RequestIds requestIds = new RequestIds();
     private final StampLine stamps = new StampLine();
     private final Duration timeout;
+    private final Duration operationLimit;
+    private final Duration callLimit;
+    private final Backstop backstop;
     private final ClientThreads threads;
     private final HttpExchange http;
     private final Optional<StandingExchange> standing;
@@ -89,6 +100,10 @@ public final class HttpStoreConnection implements StoreConnection, Suspendable {
             Function<Failure, ? extends RuntimeException> exceptions) {
         this.link = link;
         this.timeout = settings.transport().timeout();
+        // A cache's timeout begins again after a fresh attempt.
+        operationLimit = timeout.multipliedBy(hasCaches ? 2 : 1).plus(BACKSTOP_MARGIN);
+        callLimit = operationLimit.plus(NOTICE_EXTENSION).plus(BACKSTOP_MARGIN);
+        backstop = new Backstop(exceptions);
         var tls = Tls.context(settings.tls());
         threads = new ClientThreads();
         tokens = new ExpiryWatch(TokenSource.of(settings, threads), InstantSource.system());
@@ -193,7 +208,7 @@ public final class HttpStoreConnection implements StoreConnection, Suspendable {
 
     /** Asks the endpoints for the status of the cluster, within the timeout of an operation. */
     public CompletableFuture<ClusterStatus> status() {
-        return telemetry.status(timeout());
+        return backstop.guard(telemetry.status(timeout()), operationLimit);
     }
 
     @Override
@@ -233,6 +248,11 @@ public final class HttpStoreConnection implements StoreConnection, Suspendable {
     @Override
     public Runnable afterTimeout(Timer timer, Runnable task) {
         return timeouts.start(timer, task);
+    }
+
+    @Override
+    public <T> CompletableFuture<T> guard(CompletableFuture<T> future) {
+        return backstop.guard(future, callLimit);
     }
 
     private CompletionStage<Boolean> attemptAfresh(List<Endpoint> endpoints, long nanos) {
@@ -427,7 +447,9 @@ public final class HttpStoreConnection implements StoreConnection, Suspendable {
             return CompletableFuture.failedFuture(environment.exceptions().apply(failure));
         }
         leaderSearch.onOperation();
-        return requests.send(request.isRepeatable() ? request : request.named(newRequestId()));
+        return backstop.guard(
+                requests.send(request.isRepeatable() ? request : request.named(newRequestId())),
+                operationLimit.plus(request.held()));
     }
 
     /** Returns an id for a request that is sent several times, with different parameters. */
@@ -471,11 +493,10 @@ public final class HttpStoreConnection implements StoreConnection, Suspendable {
         if (closed) {
             stream.close();
         }
-        threads.watcher(() -> {
-                    stream.run();
-                    watches.remove(stream);
-                })
-                .start();
+        threads.watchers().execute(() -> {
+            stream.run();
+            watches.remove(stream);
+        });
         return stream;
     }
 
@@ -518,6 +539,7 @@ public final class HttpStoreConnection implements StoreConnection, Suspendable {
 
     private CompletionStage<Reply> submit(PendingOperation pending) {
         leaderSearch.onOperation();
+        backstop.guard(pending.stage(), operationLimit);
         var stage = telemetry.observe(pending);
         var group = heldBack.get();
         if (group == null) {

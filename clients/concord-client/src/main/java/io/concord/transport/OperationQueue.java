@@ -6,6 +6,7 @@ import io.concord.settings.TransportSettings;
 import io.concord.transport.runtime.Failure;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -91,14 +92,33 @@ final class OperationQueue {
             return Optional.of(full(pending, bytes + " bytes", ClientKey.OPERATION_BYTES_MAX));
         }
         pending.submitted(++added, nowNanos, settings.timeout().toNanos());
+        enter(pending);
+        return Optional.empty();
+    }
+
+    /** Returns a new queue with the open operations, none of which is in a request. Their attempts count as unanswered. */
+    OperationQueue rebuilt() {
+        var rebuilt = new OperationQueue(settings);
+        rebuilt.added = added;
+        for (var pending : all().stream()
+                .sorted(Comparator.comparingLong(PendingOperation::number))
+                .toList()) {
+            pending.end(new Verdict.Again("a thread of the client has failed", pending.maybeCarriedOut(), true));
+            if (!pending.isDone()) {
+                rebuilt.enter(pending);
+            }
+        }
+        return rebuilt;
+    }
+
+    private void enter(PendingOperation pending) {
         open.add(pending);
-        bytes += size;
+        bytes += pending.target().bytesMax();
         var barrier = barriers.computeIfAbsent(keyOf(pending, pending.target().namespace()), Barrier::new);
         barrier.waiting.add(pending);
         if (barrier.waiting.size() == 1) {
             admit(barrier);
         }
-        return Optional.empty();
     }
 
     /** Atomic writes have a barrier and a lane of their own. So has an operation without the part. */

@@ -194,6 +194,11 @@ final class PendingOperation {
                 && one.returning();
     }
 
+    /** Returns the position in the order of submission. */
+    long number() {
+        return number;
+    }
+
     /** Returns the id of the thread that submitted the operation. */
     long caller() {
         return caller;

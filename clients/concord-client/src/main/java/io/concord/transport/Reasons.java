@@ -3,6 +3,7 @@ package io.concord.transport;
 import io.concord.core.protocol.ErrorCode;
 import io.concord.core.protocol.client.TransportFailure;
 import io.concord.settings.ClientKey;
+import io.concord.spi.Failures;
 import io.concord.transport.token.NoTokenException;
 import java.io.EOFException;
 import java.net.ConnectException;
@@ -19,11 +20,14 @@ final class Reasons {
                 .orElseGet(() -> TransportFailure.of(failure).text(failure));
     }
 
-    /** Returns the answer for a request that was not sent. A refusal of the identity provider holds for all endpoints. */
+    /**
+     * Returns the answer for a request that was not sent. A refusal of the identity provider holds for all endpoints. An {@link Error} can
+     * also come from the reading of the answer, so the outcome is then unknown.
+     */
     static Answer notSent(Throwable failure) {
         return NoTokenException.in(failure).filter(NoTokenException::isRefusal).isPresent()
                 ? new Answer.Refused(ErrorCode.UNAUTHORIZED.code(), of(failure), false)
-                : new Answer.NotServed(of(failure), false);
+                : new Answer.NotServed(of(failure), Failures.cause(failure) instanceof Error);
     }
 
     /** Returns the answer for an endpoint that gave none. */

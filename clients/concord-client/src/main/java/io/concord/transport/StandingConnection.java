@@ -371,7 +371,11 @@ final class StandingConnection {
         if (ended) {
             return;
         }
+        checkSilence();
         later(Liveness.TICK_NANOS, this::tick);
+    }
+
+    private void checkSilence() {
         if (underWay.values().stream().noneMatch(Request::isHeld)) {
             quietTicks.set(0);
             if (underWay.isEmpty() && idleTicks.incrementAndGet() >= IDLE_TICKS_MAX) {

@@ -8,6 +8,7 @@ import io.concord.core.operation.Reply;
 import io.concord.core.protocol.batch.BatchOperation;
 import io.concord.spi.EmbeddedLink;
 import io.concord.telemetry.Telemetry;
+import io.concord.transport.runtime.Backstop;
 import io.concord.transport.runtime.Timeouts;
 import io.concord.transport.runtime.Timer;
 import java.time.Duration;
@@ -123,6 +124,14 @@ public interface StoreConnection extends AutoCloseable {
             }
         });
         return () -> due.complete(false);
+    }
+
+    /**
+     * Fails a future of a cache if it outlasts all timeouts, see {@link Backstop}. Returns that future. It must wait only for the
+     * cluster, not for code of the application.
+     */
+    default <T> CompletableFuture<T> guard(CompletableFuture<T> future) {
+        return future;
     }
 
     /** Runs a task when an operation that begins now would fail, see {@link Timeouts}. The result cancels it. */

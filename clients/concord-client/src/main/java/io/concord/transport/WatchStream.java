@@ -219,12 +219,20 @@ final class WatchStream implements StoreConnection.Subscription, Runnable {
         }
     }
 
-    /** Passes a frame to the observer. If the observer throws, logs that and continues the watch. */
+    /**
+     * Passes a frame to the observer. If the observer throws, logs that and continues the watch.
+     *
+     * @throws IOException if memory was short. The observer may lack the frame, so the next stream begins with a gap
+     */
     // Justification: application code may throw anything.
     @SuppressWarnings("IllegalCatch")
-    private void passToObserver(WatchFrame frame) {
+    private void passToObserver(WatchFrame frame) throws IOException {
         try {
             frame.accept(position);
+        } catch (OutOfMemoryError e) {
+            position.lose();
+            LOG.log(Level.WARNING, "the watch of '" + namespace + "' may have lost a change", e);
+            throw new IOException("the client had no memory for a change", e);
         } catch (RuntimeException | Error e) {
             LOG.log(Level.WARNING, "an observer of namespace '" + namespace + "' failed", e);
         }

@@ -206,6 +206,13 @@ public final class Availability {
                 : earlier.thenCompose(ended -> isInOutage() ? CompletableFuture.failedFuture(notSent()) : Stages.DONE);
     }
 
+    /** Returns a stage that ends even if the client's threads fail. The time of a loader or a writer has no limit. */
+    public <T> CompletionStage<T> guarded(CompletionStage<T> step) {
+        var future = step.toCompletableFuture();
+        var backend = store;
+        return future.isDone() || backend == null || backend.hasLoaderOrWriter() ? step : backend.guard(future.copy());
+    }
+
     /** The time of a loader or a writer is the application's own. A miss in a cache of state could reset a counter. */
     public boolean limitsReads() {
         return !mode.needsCluster()
@@ -223,7 +230,7 @@ public final class Availability {
         if (isClusterLate() && store().hasLostLease()) {
             return CompletableFuture.completedFuture(otherwise.get());
         }
-        return limitsReads() ? awaitCluster(read.get(), otherwise) : read.get();
+        return limitsReads() ? awaitCluster(read.get(), otherwise) : guarded(read.get());
     }
 
     /** Runs a read of a local value that has a lease, and waits only for this instance's changes. */
@@ -233,14 +240,14 @@ public final class Availability {
         }
         var begun = read.get();
         return outage == null || !store().retention().evictsInDoubt()
-                ? begun
+                ? guarded(begun)
                 : store().endsWithin(begun, OWN_CHANGES_NANOS)
                         .thenCompose(hasEnded -> hasEnded ? begun : leave(begun, lateChanges, otherwise));
     }
 
     /** Limits the wait for a further step of a read, such as its fill. */
     public <T> CompletionStage<T> limit(CompletionStage<T> step, T otherwise) {
-        return limitsReads() ? limitAlways(step, otherwise) : step;
+        return limitsReads() ? limitAlways(step, otherwise) : guarded(step);
     }
 
     /** Limits a wait whatever the settings are, as a transaction needs that holds its connection. After one wait in vain, no call waits. */
@@ -255,11 +262,13 @@ public final class Availability {
     }
 
     private <T> CompletionStage<T> awaitCluster(CompletionStage<T> operation, Supplier<T> otherwise) {
-        return awaitCluster(
-                operation, otherwise, connection.isFirst && !store().hasLostLease() ? FIRST_WAIT_LIMITS : 1);
+        int limits = connection.isFirst && !store().hasLostLease() ? FIRST_WAIT_LIMITS : 1;
+        return awaitCluster(operation, otherwise, limits, null);
     }
 
-    private <T> CompletionStage<T> awaitCluster(CompletionStage<T> operation, Supplier<T> otherwise, int limits) {
+    /** @param guard ends all extensions of the wait; null before the first one */
+    private <T> CompletionStage<T> awaitCluster(
+            CompletionStage<T> operation, Supplier<T> otherwise, int limits, @Nullable CompletionStage<T> guard) {
         if (operation.toCompletableFuture().isDone()) {
             if (connection.isFirst) {
                 connection.isFirst = false;
@@ -268,13 +277,17 @@ public final class Availability {
         }
         return store().endsWithin(operation, CLUSTER_NANOS).thenCompose(hasEnded -> {
             if (hasEnded
-                    || connection.isAnswerCertain.getAsBoolean()
-                    || (limits > 1 && connection.isUntroubled.getAsBoolean())) {
-                return awaitCluster(operation, otherwise, limits - 1);
+                    || (mayExtend(limits)
+                            && (guard == null || !guard.toCompletableFuture().isDone()))) {
+                return awaitCluster(operation, otherwise, limits - 1, guard == null ? guarded(operation) : guard);
             }
             connection.isFirst = false;
             return leave(operation, late(), otherwise);
         });
+    }
+
+    private boolean mayExtend(int limits) {
+        return connection.isAnswerCertain.getAsBoolean() || (limits > 1 && connection.isUntroubled.getAsBoolean());
     }
 
     /** Counts an operation as late until it ends. */

@@ -164,7 +164,11 @@ public class FailurePolicy implements Availability.Policy {
     /** Waits for a recent stamp, so that a put does not take an old change for a race. */
     final void awaitRecentStamp(EngineCache cache) {
         if (options.awaitsWrites() && !cache.putsActAtOnce(false)) {
-            cache.refreshStamp().toCompletableFuture().join();
+            availability
+                    .guarded(cache.refreshStamp())
+                    .handle((done, failure) -> true)
+                    .toCompletableFuture()
+                    .join();
         }
     }
 
@@ -192,7 +196,7 @@ public class FailurePolicy implements Availability.Policy {
 
     /** Waits for a step of a read, also on an interrupted thread. Returns null after a failure that counts as a miss. */
     public final <T> @Nullable T awaitRead(CompletionStage<T> step) {
-        return Failures.join(step.handle((result, failure) -> {
+        return Failures.join(availability.guarded(step).handle((result, failure) -> {
             if (failure != null && !isMiss(failure)) {
                 throw new CompletionException(Failures.cause(failure));
             }
@@ -213,7 +217,7 @@ public class FailurePolicy implements Availability.Policy {
      */
     public final CompletionStage<Boolean> awaited(CompletionStage<?> write, boolean always) {
         boolean waits = (always || options.awaitsWrites()) && !availability.skipsChanges();
-        var ended = write.handle((result, failure) -> {
+        var ended = (waits ? availability.guarded(write) : write).handle((result, failure) -> {
             if (failure != null && toleratesAny(failure)) {
                 tolerates("an eviction has failed", failure);
             } else if (failure != null && (!isExpected(failure) || availability.failsChange(failure))) {

@@ -124,6 +124,11 @@ public interface Backend extends Relay.Store {
     /** Runs a short task after a delay. Returns its cancellation. */
     Runnable after(long nanos, Runnable task);
 
+    /** Fails a future that outlasts all timeouts, as after an error in a thread of the client. Returns that future. */
+    default <T> CompletableFuture<T> guard(CompletableFuture<T> future) {
+        return future;
+    }
+
     /** Completes with true when the stage ends, or with false when the time is over. */
     default CompletionStage<Boolean> endsWithin(CompletionStage<?> stage, long nanos) {
         var ended = new CompletableFuture<Boolean>();

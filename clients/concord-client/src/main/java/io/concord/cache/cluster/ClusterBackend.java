@@ -229,6 +229,11 @@ public final class ClusterBackend implements Backend {
     }
 
     @Override
+    public <T> CompletableFuture<T> guard(CompletableFuture<T> future) {
+        return entries.store().connection().guard(future);
+    }
+
+    @Override
     public void count(boolean hit, long sinceNanos) {
         if (!readsThrough()) {
             entries.statistics().get(hit, sinceNanos);

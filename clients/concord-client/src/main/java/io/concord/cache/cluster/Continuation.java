@@ -1,6 +1,7 @@
 package io.concord.cache.cluster;
 
 import io.concord.cache.backend.Caller;
+import io.concord.transport.runtime.RepeatedTask;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +17,7 @@ final class Continuation implements Executor {
     /** See {@link Caller#asWaiter}. */
     @Nullable Executor waiter() {
         var waiter = caller.asWaiter();
-        return waiter == null ? null : answer -> waiter.execute(() -> receive(answer));
+        return waiter == null ? null : answer -> waiter.execute(new RepeatedTask(() -> receive(answer), waiter));
     }
 
     private void receive(Runnable answer) {

@@ -597,6 +597,11 @@ public final class LocalBackend implements Backend, NoticeSource {
     }
 
     @Override
+    public <T> CompletableFuture<T> guard(CompletableFuture<T> future) {
+        return cluster.guard(future);
+    }
+
+    @Override
     public void count(boolean hit, long sinceNanos) {
         cluster.count(hit, sinceNanos);
     }

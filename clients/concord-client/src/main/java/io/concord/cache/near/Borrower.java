@@ -79,7 +79,17 @@ public final class Borrower implements AutoCloseable {
         });
     }
 
+    /** After an error, the state may have missed a recall, or wait for a request that was never sent. So the client gives up its loans. */
     private void step(LongConsumer event) {
+        try {
+            stepAndSend(event);
+        } catch (Error e) {
+            stepAndSend(state::leave);
+            throw e;
+        }
+    }
+
+    private void stepAndSend(LongConsumer event) {
         var sends = new ArrayList<Runnable>();
         synchronized (this) {
             long now = connection.nanoTime();

@@ -320,7 +320,7 @@ final class LoanState {
         present.unhandled.clear();
     }
 
-    private void leave(long nowNanos) {
+    void leave(long nowNanos) {
         if (!lacks(BorrowSafeguard.DROP_BEFORE_LEAVING)) {
             term.endNanos = nowNanos;
         }

@@ -1,6 +1,7 @@
 package io.concord.jcache.event;
 
 import io.concord.spi.Futures;
+import io.concord.transport.runtime.RepeatedTask;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -114,7 +115,8 @@ final class Deliveries {
 
     private void limit(Waiter waiter) {
         try {
-            var limit = timer.schedule(() -> giveUp(waiter), timeout.toMillis(), TimeUnit.MILLISECONDS);
+            var limit = timer.schedule(
+                    new RepeatedTask(() -> giveUp(waiter), timer), timeout.toMillis(), TimeUnit.MILLISECONDS);
             waiter.done().whenComplete((nothing, failure) -> limit.cancel(false));
         } catch (RejectedExecutionException e) {
             // The cache and its listeners were closed meanwhile.

@@ -34,6 +34,12 @@ public final class HttpClientExecutor implements Executor {
         threads.execute(task);
     }
 
+    /** Returns whether the selector thread has ended, as it does after an error. Its client then serves no more requests. */
+    public boolean hasLostSelector() {
+        var thread = selector;
+        return thread != null && !thread.isAlive();
+    }
+
     /** Closes the connections of the client that uses this executor and ends its selector thread. Does not wait. */
     public void of(HttpClient client) {
         var thread = selector;

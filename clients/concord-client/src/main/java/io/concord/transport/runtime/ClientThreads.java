@@ -16,7 +16,7 @@ import java.util.function.Function;
 /**
  * The daemon threads of one connection. Workers serve its queue and never block. Each subscription and each standing connection
  * has a thread, and there is one timer. Callback threads complete stages and run the code that depends on them. They also send
- * and receive, because the JDK's HTTP client waits for DNS.
+ * and receive, because the JDK's HTTP client waits for DNS. The tasks of workers, callback threads and the timer are {@link RepeatedTask}s.
  */
 public final class ClientThreads implements AutoCloseable {
     public static final String NAME_PREFIX = "concord-client-";
@@ -68,16 +68,21 @@ public final class ClientThreads implements AutoCloseable {
                 System::nanoTime,
                 timer(),
                 () -> ThreadLocalRandom.current().nextDouble(),
-                workers,
-                callbacks,
+                workers(),
+                callbacks(),
                 exceptions);
     }
 
     public Executor workers() {
-        return workers;
+        return RepeatedTask.on(workers);
     }
 
     public Executor callbacks() {
+        return RepeatedTask.on(callbacks);
+    }
+
+    /** Returns the callback threads for the JDK's HTTP client, whose tasks must not run twice. */
+    public Executor http() {
         return callbacks;
     }
 
@@ -91,8 +96,7 @@ public final class ClientThreads implements AutoCloseable {
             if (!(timer.getQueue().peek() instanceof Delayed first) || first.getDelay(TimeUnit.NANOSECONDS) > nanos) {
                 keepTimerAsleep();
             }
-            var scheduled = timer.schedule(task, nanos, TimeUnit.NANOSECONDS);
-            return () -> scheduled.cancel(false);
+            return Pools.schedule(timer, nanos, task);
         };
     }
 
@@ -102,13 +106,13 @@ public final class ClientThreads implements AutoCloseable {
      */
     private void keepTimerAsleep() {
         if (!hasEarlyTask.get() && hasEarlyTask.compareAndSet(false, true)) {
-            timer.schedule(() -> hasEarlyTask.set(false), EARLY_TASK_MILLIS, TimeUnit.MILLISECONDS);
+            Pools.schedule(timer, TimeUnit.MILLISECONDS.toNanos(EARLY_TASK_MILLIS), () -> hasEarlyTask.set(false));
         }
     }
 
-    /** Returns a new thread for one subscription, which the caller starts. */
-    public Thread watcher(Runnable task) {
-        return watchers.newThread(task);
+    /** Returns the executor that starts a thread for each subscription. */
+    public Executor watchers() {
+        return RepeatedTask.on(task -> watchers.newThread(task).start());
     }
 
     /** Returns the factory for the thread of a {@code StandingConnection}. */

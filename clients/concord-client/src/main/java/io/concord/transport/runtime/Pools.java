@@ -27,4 +27,14 @@ public final class Pools {
         timer.allowCoreThreadTimeOut(true);
         return timer;
     }
+
+    /** Schedules a {@link RepeatedTask}. The result cancels it. */
+    public static Runnable schedule(ScheduledThreadPoolExecutor timer, long nanos, Runnable task) {
+        var repeated = new RepeatedTask(task, timer);
+        var scheduled = timer.schedule(repeated, nanos, TimeUnit.NANOSECONDS);
+        return () -> {
+            repeated.cancel();
+            scheduled.cancel(false);
+        };
+    }
 }

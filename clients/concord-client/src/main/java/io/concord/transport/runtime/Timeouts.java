@@ -15,7 +15,7 @@ import java.util.function.LongSupplier;
  */
 public final class Timeouts {
     private static final long PAUSE_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(500);
-    private static final int RESTARTS_AFTER_PAUSES_MAX = 3;
+    static final int RESTARTS_AFTER_PAUSES_MAX = 3;
 
     private final long timeoutNanos;
     private final LongSupplier clock;

@@ -63,7 +63,7 @@ public final class RenewedToken implements TokenSource {
             TlsSettings ofCluster,
             ClientThreads threads,
             Duration patience) {
-        var endpoint = new TokenEndpoint(credentials, ofCluster, threads.callbacks(), PROVIDER_TIMEOUT);
+        var endpoint = new TokenEndpoint(credentials, ofCluster, threads.http(), PROVIDER_TIMEOUT);
         return new RenewedToken(
                 endpoint.name(),
                 () -> CompletableFuture.supplyAsync(endpoint::fetch, threads.tokens()),

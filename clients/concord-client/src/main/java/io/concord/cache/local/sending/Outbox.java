@@ -1,5 +1,6 @@
 package io.concord.cache.local.sending;
 
+import io.concord.cache.backend.Stages;
 import io.concord.cache.local.subscription.CatchUp;
 import io.concord.cache.local.subscription.Subscriber;
 import io.concord.cache.local.subscription.SubscriberState.Sent;
@@ -13,6 +14,7 @@ import io.concord.core.protocol.batch.BatchOutcome;
 import io.concord.jcache.api.RefusedException;
 import io.concord.jcache.api.UnavailableException;
 import io.concord.spi.Failures;
+import io.concord.spi.Futures;
 import io.concord.transport.runtime.Timeouts;
 import io.concord.transport.runtime.Timer;
 import java.util.ArrayDeque;
@@ -24,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -114,6 +117,7 @@ public final class Outbox {
     /** Starts the timeout of a notice that is sent later. */
     void admit(PendingNotice pending) {
         open.add(pending);
+        subscriber.connection.guard(pending.confirmed);
         expireAfterTimeout(pending, EXTENSION_NANOS_MAX);
     }
 
@@ -272,7 +276,23 @@ public final class Outbox {
         return request;
     }
 
+    /** An error counts as a missing answer, so that the notices are resent. */
     private void post(Request request) {
+        var answer = request.answer();
+        answer.handle((outcome, failure) -> {
+                    ended(request, outcome, failure);
+                    return true;
+                })
+                .exceptionally(error -> {
+                    ended(request, null, error);
+                    return false;
+                });
+        Stages.DONE
+                .thenCompose(now -> toLeader(request))
+                .whenComplete((outcome, failure) -> Futures.completeUnwrapped(answer, outcome, failure));
+    }
+
+    private CompletionStage<Outcome> toLeader(Request request) {
         var asking = subscriber.state();
         var notices = new ArrayList<Notice>();
         var caches = new LinkedHashSet<LeasedValues>();
@@ -289,14 +309,9 @@ public final class Outbox {
         }
         var notify =
                 new BatchOperation.Notify(sent.listen(), request.term(), notices, ended, request.lane() == awaiting);
-        request.answer().whenComplete((outcome, failure) -> ended(request, outcome, failure));
-        subscriber.connection.toLeader(notify).whenComplete((outcome, failure) -> {
-            if (failure != null) {
-                request.answer().completeExceptionally(failure);
-            } else {
-                subscriber.answered(asking, sent, outcome);
-                request.answer().complete(outcome);
-            }
+        return subscriber.connection.toLeader(notify).thenApply(outcome -> {
+            subscriber.answered(asking, sent, outcome);
+            return outcome;
         });
     }
 

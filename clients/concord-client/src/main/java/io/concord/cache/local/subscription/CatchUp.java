@@ -59,7 +59,7 @@ public final class CatchUp {
      * @param cache null for all subscribed caches
      */
     public CompletionStage<Proof> of(@Nullable LeasedValues cache) {
-        var proof = new CompletableFuture<Proof>();
+        var proof = subscriber.connection.guard(new CompletableFuture<Proof>());
         boolean isFirst;
         if (cache != null) {
             cache.cursor.isUnused = false;

@@ -11,6 +11,7 @@ import io.concord.core.operation.Outcome;
 import io.concord.core.operation.Subscribe;
 import io.concord.core.protocol.batch.BatchOperation;
 import io.concord.core.protocol.batch.BatchOutcome;
+import io.concord.spi.Failures;
 import io.concord.transport.StoreConnection;
 import io.concord.transport.runtime.Timer;
 import java.util.ArrayList;
@@ -43,6 +44,8 @@ public final class Subscriber {
 
     /** Each cluster and protocol has its own, so that a late answer of another one is recognized. */
     private volatile SubscriberState state;
+
+    private volatile boolean mustLeave;
 
     // Copies for threads without the lock.
     private volatile @Nullable SubscriberLease lease;
@@ -226,11 +229,30 @@ public final class Subscriber {
         });
     }
 
+    /** After an error, the state may wait for a request that was never sent. So the subscriber leaves, and the next call joins again. */
     private <T> T compute(LongFunction<T> event) {
+        try {
+            return computeAndSend(event);
+        } catch (Error e) {
+            leaveAfterError();
+            throw e;
+        }
+    }
+
+    private void leaveAfterError() {
+        mustLeave = true;
+        computeAndSend(now -> true);
+    }
+
+    private <T> T computeAndSend(LongFunction<T> event) {
         var sends = new ArrayList<Runnable>();
         T result;
         synchronized (this) {
             long now = connection.nanoTime();
+            if (mustLeave) {
+                state.leave();
+                mustLeave = false;
+            }
             result = event.apply(now);
             var asking = state;
             for (var sent : Arrays.asList(asking.nextRenewal(now), asking.nextWait(now))) {
@@ -264,11 +286,16 @@ public final class Subscriber {
                 ? connection.changes(changes)
                 : connection.toLeader(sent.listen());
         return answer.whenComplete((outcome, failure) -> {
-            answered(asking, sent, outcome);
-            if (failure != null && sent.listen().renews()) {
-                listener.stalled();
-            }
-        });
+                    answered(asking, sent, outcome);
+                    if (failure != null && sent.listen().renews()) {
+                        listener.stalled();
+                    }
+                })
+                .whenComplete((outcome, failure) -> {
+                    if (failure != null && Failures.cause(failure) instanceof Error) {
+                        leaveAfterError();
+                    }
+                });
     }
 
     /** Asks the leader for a recovery, and reports the last delivery. Like a renewal, it leaves a silent member sooner than other requests do. */

@@ -1,0 +1,99 @@
+package io.concord.transport.runtime;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+
+/**
+ * Fails the futures that have outlasted all their timeouts. Those timeouts need the client's threads, in which an {@link Error} can lose
+ * any step. So this class uses only threads of the JDK, and fails a future even if the class of the exception cannot be loaded.
+ * All futures share one timer, which runs only while some are open. Thread-safe.
+ */
+public final class Backstop {
+    private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+    private static final Executor NEXT_TICK =
+            CompletableFuture.delayedExecutor(TICK_NANOS, TimeUnit.NANOSECONDS, Runnable::run);
+
+    private final Function<Failure, ? extends RuntimeException> exceptions;
+    private final Map<CompletableFuture<?>, Limit> open = new ConcurrentHashMap<>();
+    private final AtomicBoolean isTicking = new AtomicBoolean();
+
+    /** The time of one future. Only the timer changes it. */
+    private static final class Limit {
+        private final long nanos;
+        private long waitedNanos;
+        private int restarts;
+
+        Limit(long nanos) {
+            this.nanos = nanos;
+        }
+
+        /** Like a timeout, the limit begins again after a pause of the process. */
+        boolean endsWithTick(boolean followsPause) {
+            if (followsPause && restarts < Timeouts.RESTARTS_AFTER_PAUSES_MAX) {
+                restarts++;
+                waitedNanos = 0;
+            }
+            waitedNanos += TICK_NANOS;
+            return waitedNanos - TICK_NANOS >= nanos;
+        }
+    }
+
+    /** @param exceptions makes the exception of a failure */
+    public Backstop(Function<Failure, ? extends RuntimeException> exceptions) {
+        this.exceptions = exceptions;
+    }
+
+    /** Fails the future as indeterminate if it is still open after the limit. Returns that future. */
+    public <T> CompletableFuture<T> guard(CompletableFuture<T> future, Duration limit) {
+        if (!future.isDone()) {
+            open.put(future, new Limit(TimeUnit.NANOSECONDS.convert(limit)));
+            future.whenComplete((result, failure) -> open.remove(future));
+            keepTicking();
+        }
+        return future;
+    }
+
+    private void keepTicking() {
+        if (!open.isEmpty() && !isTicking.get() && isTicking.compareAndSet(false, true)) {
+            try {
+                long dueNanos = System.nanoTime() + TICK_NANOS;
+                NEXT_TICK.execute(new RepeatedTask(() -> tick(dueNanos), Runnable::run));
+            } catch (Error e) {
+                isTicking.set(false);
+                throw e;
+            }
+        }
+    }
+
+    private void tick(long dueNanos) {
+        boolean followsPause = Timeouts.isPause(System.nanoTime() - dueNanos);
+        open.forEach((future, limit) -> {
+            if (future.isDone()) {
+                open.remove(future);
+            } else if (limit.endsWithTick(followsPause)) {
+                // The code that depends on the future can block, and must not hold the JDK's only timer.
+                CompletableFuture.runAsync(() -> fail(future, limit));
+            }
+        });
+        isTicking.set(false);
+        keepTicking();
+    }
+
+    private void fail(CompletableFuture<?> future, Limit limit) {
+        Throwable failure;
+        try {
+            failure = exceptions.apply(Failure.indeterminate("the operation has not ended within "
+                    + TimeUnit.NANOSECONDS.toMillis(limit.nanos) + " ms, so its outcome is unknown."
+                    + " A thread of the client has probably failed; look for an Error in the log"));
+        } catch (Error e) {
+            failure = e;
+        }
+        future.completeExceptionally(failure);
+    }
+}
