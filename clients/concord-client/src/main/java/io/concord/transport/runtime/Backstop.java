@@ -1,7 +1,7 @@
 package io.concord.transport.runtime;
 
 import java.time.Duration;
-import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -20,16 +20,18 @@ public final class Backstop {
             CompletableFuture.delayedExecutor(TICK_NANOS, TimeUnit.NANOSECONDS, Runnable::run);
 
     private final Function<Failure, ? extends RuntimeException> exceptions;
-    private final Map<CompletableFuture<?>, Limit> open = new ConcurrentHashMap<>();
+    private final Set<Limit> open = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean isTicking = new AtomicBoolean();
 
     /** The time of one future. Only the timer changes it. */
     private static final class Limit {
+        private final CompletableFuture<?> future;
         private final long nanos;
         private long waitedNanos;
         private int restarts;
 
-        Limit(long nanos) {
+        Limit(CompletableFuture<?> future, long nanos) {
+            this.future = future;
             this.nanos = nanos;
         }
 
@@ -52,8 +54,9 @@ public final class Backstop {
     /** Fails the future as indeterminate if it is still open after the limit. Returns that future. */
     public <T> CompletableFuture<T> guard(CompletableFuture<T> future, Duration limit) {
         if (!future.isDone()) {
-            open.put(future, new Limit(TimeUnit.NANOSECONDS.convert(limit)));
-            future.whenComplete((result, failure) -> open.remove(future));
+            var guarded = new Limit(future, TimeUnit.NANOSECONDS.convert(limit));
+            open.add(guarded);
+            future.whenComplete((result, failure) -> open.remove(guarded));
             keepTicking();
         }
         return future;
@@ -73,19 +76,19 @@ public final class Backstop {
 
     private void tick(long dueNanos) {
         boolean followsPause = Timeouts.isPause(System.nanoTime() - dueNanos);
-        open.forEach((future, limit) -> {
-            if (future.isDone()) {
-                open.remove(future);
+        open.forEach(limit -> {
+            if (limit.future.isDone()) {
+                open.remove(limit);
             } else if (limit.endsWithTick(followsPause)) {
                 // The code that depends on the future can block, and must not hold the JDK's only timer.
-                CompletableFuture.runAsync(() -> fail(future, limit));
+                CompletableFuture.runAsync(() -> fail(limit));
             }
         });
         isTicking.set(false);
         keepTicking();
     }
 
-    private void fail(CompletableFuture<?> future, Limit limit) {
+    private void fail(Limit limit) {
         Throwable failure;
         try {
             failure = exceptions.apply(Failure.indeterminate("the operation has not ended within "
@@ -94,6 +97,6 @@ public final class Backstop {
         } catch (Error e) {
             failure = e;
         }
-        future.completeExceptionally(failure);
+        limit.future.completeExceptionally(failure);
     }
 }
