@@ -103,7 +103,6 @@
     <!-- The release that uses this version of Spring Framework. Only the modules for Spring Boot get it from Boot's BOM. -->
     <spring-data.version>4.1.2</spring-data.version>
     <lombok.version>1.18.42</lombok.version>
-    <byte-buddy-agent.version>1.17.8</byte-buddy-agent.version>
     <commons-lang3.version>3.20.0</commons-lang3.version>
     <kotlin.version>2.3.21</kotlin.version>
     <kotlin-coroutines.version>1.10.2</kotlin-coroutines.version>

@@ -152,13 +152,6 @@
       <version>${guava.version}</version>
       <scope>test</scope>
     </dependency>
-    <!-- Lets a test throw errors in the client's threads. -->
-    <dependency>
-      <groupId>net.bytebuddy</groupId>
-      <artifactId>byte-buddy-agent</artifactId>
-      <version>${byte-buddy-agent.version}</version>
-      <scope>test</scope>
-    </dependency>
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit</artifactId>

@@ -2,23 +2,19 @@ package io.concord.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.concord.client.Concord;
 import io.concord.embedded.EmbeddedConcord;
 import io.concord.jcache.ConcordCachingProvider;
 import io.concord.spring.ThreadErrors.Kind;
-import java.lang.instrument.UnmodifiableClassException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -28,15 +24,12 @@ import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.cache.CacheManager;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.cache.annotation.CacheEvict;
 import org.springframework.cache.annotation.Cacheable;
@@ -48,7 +41,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /** Each call ends, whatever the client's own threads throw. When the errors stop, the client works again. */
 @Tag("wide")
-@Isolated
+@ExtendWith(ThrowingClasses.class)
 @Execution(ExecutionMode.SAME_THREAD)
 class ThreadErrorsTest {
     /** The default. A writer with a shorter timeout could give up before the loans of a failed instance have ended. */
@@ -62,53 +55,36 @@ class ThreadErrorsTest {
     /** The numbers of the methods that throw. For a wider search, give more, as in {@code -Derrors.methods=2,3,50}. */
     private static final String METHODS = System.getProperty("errors.methods", "1,20");
 
-    @SuppressWarnings("NullAway.Init")
-    private static ThreadErrors errors;
-
-    @BeforeAll
-    static void changeClasses() throws UnmodifiableClassException {
-        errors = new ThreadErrors();
-    }
-
-    @AfterAll
-    static void restoreClasses() throws UnmodifiableClassException {
-        errors.close();
-    }
-
-    static Stream<Arguments> lastingErrors() {
-        return Stream.of(
-                arguments(EnumSet.allOf(Kind.class), "miss"),
-                arguments(EnumSet.allOf(Kind.class), "rollback"),
-                arguments(EnumSet.allOf(Kind.class), "fail"),
-                arguments(EnumSet.of(Kind.READER, Kind.CALLBACK), "miss"));
+    static Stream<String> kinds() {
+        return Arrays.stream(Kind.values()).map(Kind::name);
     }
 
     @ParameterizedTest
-    @MethodSource("lastingErrors")
-    void each_call_ends_while_threads_keep_throwing(Set<Kind> kinds, String onUnavailable) {
+    @CsvSource({".*, miss", ".*, rollback", ".*, fail", "READER|CALLBACK, miss"})
+    void each_call_ends_while_threads_keep_throwing(String kinds, String onUnavailable) {
         try (var application = new Application(onUnavailable, SHORT_TIMEOUT)) {
             application.awaitHealth();
 
-            errors.keepThrowing(kinds);
+            ThreadErrors.keepThrowing(kind -> kind.name().matches(kinds));
             application.runCalls();
-            errors.stop();
+            ThreadErrors.stop();
 
             application.awaitHealth();
         }
     }
 
     @ParameterizedTest
-    @EnumSource
-    void one_error_leaves_no_stale_value_and_the_client_recovers(Kind kind) {
+    @MethodSource("kinds")
+    void one_error_leaves_no_stale_value_and_the_client_recovers(String kind) {
         for (var method : METHODS.split(",", -1)) {
             try (var application = new Application("miss", TIMEOUT)) {
                 application.awaitHealth();
 
-                errors.throwOnce(kind, Integer.parseInt(method));
+                ThreadErrors.throwOnce(Kind.valueOf(kind), Integer.parseInt(method));
                 var stale = new ArrayList<String>();
                 await().atMost(CALL_MAX.multipliedBy(2)).pollInSameThread().until(() -> {
                     stale.addAll(application.runCalls());
-                    return errors.thrown() != null;
+                    return ThreadErrors.thrown() != null;
                 });
                 stale.addAll(application.runCalls());
 
@@ -119,7 +95,7 @@ class ThreadErrorsTest {
     }
 
     private static String lastError() {
-        var error = errors.thrown();
+        var error = ThreadErrors.thrown();
         return error == null
                 ? "no error"
                 : "an error at "
@@ -305,7 +281,7 @@ class ThreadErrorsTest {
 
         @Override
         public void close() {
-            errors.stop();
+            ThreadErrors.stop();
             awaitEnd(start("close", () -> {
                 client.close();
                 instances.forEach(Instance::close);
