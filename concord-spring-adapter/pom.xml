@@ -173,6 +173,7 @@
                 <exclude>AdapterArchitectureTest</exclude>
                 <exclude>OutageTest</exclude>
                 <exclude>RestartTest</exclude>
+                <exclude>ThreadErrorsTest</exclude>
                 <exclude>UnreachableClusterTest</exclude>
               </excludes>
               <additionalClasspathDependencies>
