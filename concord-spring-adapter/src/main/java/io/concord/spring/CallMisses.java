@@ -17,6 +17,9 @@ final class CallMisses {
     /** When the last read missed; 0 once the load is counted. */
     private long missedNanos;
 
+    /** Null until the load has ended. */
+    private volatile @Nullable Boolean hasKeyChanged;
+
     /** The tables of the result, if a cache follows them. */
     private volatile DatabaseFollower.@Nullable Basis basis;
 
@@ -65,6 +68,23 @@ final class CallMisses {
             open.forEach(miss -> miss.cache().results.countLoad(missedNanos));
             missedNanos = 0;
         }
+    }
+
+    /** Compares the keys now. A decorator can delay the puts, and the caller may reuse its arguments meanwhile. */
+    boolean endLoad(CallSnapshots arguments) {
+        boolean hasChanged = false;
+        for (var miss : open) {
+            hasChanged |=
+                    !arguments.hasIntactCopies() && miss.cache().results.hasKeyChanged(miss.key(), miss.snapshot());
+        }
+        hasKeyChanged = hasChanged;
+        return hasChanged;
+    }
+
+    /** Returns whether one of the call's keys has changed during the load. */
+    boolean hasKeyChanged(CallSnapshots arguments) {
+        var known = hasKeyChanged;
+        return known != null ? known : endLoad(arguments);
     }
 
     /** Returns the miss that a put may belong to, or null if the put is a change. */

@@ -15,12 +15,16 @@ import org.springframework.core.annotation.MergedAnnotations;
 final class CallSnapshots {
     private final @Nullable Object[] arguments;
     private final List<Argument> shared = new ArrayList<>(0);
+
+    /** The copies that the method has got instead of shared arguments. */
+    private final List<Argument> copies = new ArrayList<>(0);
+
     private @Nullable List<Supplier<@Nullable Object>> elements;
     private @Nullable Supplier<@Nullable Object> result;
     private @Nullable Object returned;
     private boolean raced;
 
-    private record Argument(int index, Object given, Supplier<@Nullable Object> snapshot) {}
+    private record Argument(CachedResults cache, int index, Object given, Supplier<@Nullable Object> snapshot) {}
 
     /** @param arguments the array that the method gets */
     CallSnapshots(@Nullable Object[] arguments) {
@@ -38,13 +42,16 @@ final class CallSnapshots {
         for (int i = 0; i < arguments.length; i++) {
             var given = arguments[i];
             if (given != null && (given == key || ofAll || mentioned.contains(i))) {
-                // Only the form of a value keeps the class and the order of a collection. Only that of a key fits plain
-                // classes.
-                shared.add(new Argument(i, given, cache.snapshotValue(given)));
-                if (!(given instanceof Serializable) || given instanceof Collection) {
-                    shared.add(new Argument(i, given, cache.snapshotKey(given)));
-                }
+                remember(shared, cache, i, given);
             }
+        }
+    }
+
+    /** Only the form of a value keeps the class and the order of a collection. Only that of a key fits plain classes. */
+    private static void remember(List<Argument> all, CachedResults cache, int index, Object given) {
+        all.add(new Argument(cache, index, given, cache.snapshotValue(given)));
+        if (!(given instanceof Serializable) || given instanceof Collection) {
+            all.add(new Argument(cache, index, given, cache.snapshotKey(given)));
         }
     }
 
@@ -54,17 +61,29 @@ final class CallSnapshots {
             int index = argument.index();
             if (arguments[index] == argument.given()) {
                 var asCalled = argument.snapshot().get();
-                if (method.getParameterTypes()[index].isInstance(asCalled)) {
+                if (asCalled != null
+                        && asCalled != argument.given()
+                        && method.getParameterTypes()[index].isInstance(asCalled)) {
                     arguments[index] = asCalled;
+                    remember(copies, argument.cache(), index, asCalled);
                 }
             }
         }
     }
 
     void afterBody() {
-        raced = shared.stream()
+        raced = hasChanged(shared);
+    }
+
+    private boolean hasChanged(List<Argument> some) {
+        return some.stream()
                 .anyMatch(each -> arguments[each.index()] == each.given()
                         && each.snapshot().get() != each.given());
+    }
+
+    /** See {@link io.concord.cache.adapter.EngineCache.ArgumentCopies}. */
+    boolean hasIntactCopies() {
+        return !copies.isEmpty() && !hasChanged(copies) && !hasChanged(shared);
     }
 
     /** Returns whether the method may have seen other arguments than those of the key. */

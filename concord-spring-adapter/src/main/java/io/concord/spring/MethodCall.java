@@ -1,6 +1,7 @@
 package io.concord.spring;
 
 import io.concord.cache.adapter.DatabaseSession;
+import io.concord.cache.adapter.EngineCache;
 import io.concord.cache.adapter.LoadingThreads;
 import io.concord.cache.adapter.PendingPut;
 import io.concord.cache.adapter.Refresh;
@@ -56,7 +57,12 @@ import org.springframework.cache.interceptor.CacheAspectSupport;
  * <p>A hit needs only this object. {@link CallMisses}, {@link CallBody}, {@link MethodChanges} and {@link HitCheck} are created by the
  * calls that have their jobs. The steps of a call follow each other, even if they change threads.
  */
-class MethodCall implements MethodChanges.Call, CallContext, DatabaseSession.Source, FollowedResults.Call {
+class MethodCall
+        implements MethodChanges.Call,
+                CallContext,
+                DatabaseSession.Source,
+                FollowedResults.Call,
+                EngineCache.ArgumentCopies {
     /** An array of one saves a hit two lookups. Its type is the JDK's, so that a pooled thread keeps no class of the application. */
     private static final ThreadLocal<@Nullable Object[]> CURRENT = ThreadLocal.withInitial(() -> new Object[1]);
 
@@ -347,6 +353,9 @@ class MethodCall implements MethodChanges.Call, CallContext, DatabaseSession.Sou
 
     final void beforePuts(@Nullable Object value) {
         if (DatabaseWork.HAS_TRANSACTIONS && isOnCallersThread() && (misses != null || method().hasCachePut)) {
+            if (misses != null) {
+                misses.endLoad(run().snapshots);
+            }
             run().beforePuts(value);
         }
     }
@@ -384,6 +393,11 @@ class MethodCall implements MethodChanges.Call, CallContext, DatabaseSession.Sou
             run = new CallBody(getArguments());
         }
         return run;
+    }
+
+    @Override
+    public final boolean hasIntactCopies() {
+        return run != null && run.snapshots.hasIntactCopies();
     }
 
     final boolean storesResult() {

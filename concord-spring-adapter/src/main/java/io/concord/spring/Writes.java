@@ -76,17 +76,22 @@ record Writes(
     Write put(Object key, @Nullable Object value, boolean delayed) {
         var call = MethodCall.current();
         var misses = call == null ? null : call.misses();
+        boolean hasKeyChanged = call != null && misses != null && misses.hasKeyChanged(call.run().snapshots);
         var miss = misses == null ? null : misses.ofPut(cache, key);
         var check = call == null ? null : call.check();
         if (call != null && check != null && check.isOf(cache, key)) {
             check.compare(call.name(), value);
-            return new Write(call, Kind.LOAD, key, results -> CompletableFuture.completedFuture(false));
+            return skipped(call, key);
         }
         var put = call == null ? direct(key, delayed) : ofMethod(call, miss, key, value);
         boolean isLoad = put.isLoad();
         var changes = call == null ? null : call.run().changes;
         if (!isLoad && changes != null && changes.isRolledBack && cache.results.evictsInDoubt()) {
             return eviction(key);
+        }
+        if (call != null && miss != null && hasKeyChanged) {
+            // If this can be the method's @CachePut, the previous value of its key must go.
+            return isLoad ? skipped(call, key) : eviction(key);
         }
         var raced = call != null && call.run().snapshots.isRaced();
         Supplier<@Nullable Object> keys = miss != null && miss.key().equals(key)
@@ -105,6 +110,10 @@ record Writes(
                     "an argument or the result was changed before it could be stored; pass or return a copy");
             return put.refuse(results, cache, keyThen, changed);
         });
+    }
+
+    private static Write skipped(MethodCall call, Object key) {
+        return new Write(call, Kind.LOAD, key, results -> CompletableFuture.completedFuture(false));
     }
 
     /** The supplier returns null if that state of the value is lost. */

@@ -23,7 +23,7 @@ class MutationsTest extends OrdersFixture {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 3_000})
-    void a_method_cannot_change_its_key(int length) {
+    void the_result_of_a_method_that_changes_its_key_is_not_cached(int length) {
         var orders = start();
         var id = "7".repeat(length);
         body = key -> {
@@ -37,8 +37,11 @@ class MutationsTest extends OrdersFixture {
         }
 
         body = key -> "second";
-        assertThat(orders.plain(list(id))).isEqualTo("first");
-        assertThat(orders.synced(list(id + 1))).isEqualTo("first");
+        assertThat(orders.plain(list(id))).isEqualTo("second");
+        assertThat(orders.synced(list(id + 1))).isEqualTo("second");
+        for (var kind : Orders.Kind.values()) {
+            assertThat(kind.call(orders, list(id + kind)).join()).isEqualTo("second");
+        }
         assertThat(orders.plain(List.of())).isEqualTo("second");
         assertThat(client.manager().getCache(Orders.CACHE))
                 .extracting(entry -> entry.getKey())
@@ -60,6 +63,26 @@ class MutationsTest extends OrdersFixture {
         body = key -> "a miss";
         assertThat(kind.call(orders, list(7)).join()).isEqualTo("[7]");
         assertThat(kind.call(orders, list(8)).join()).isEqualTo("a miss");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"FUTURE", "SYNC_FUTURE", "FLUX"})
+    void the_result_of_a_method_that_changes_its_copy_of_an_argument_is_not_cached(Orders.Kind kind) {
+        var orders = start();
+        var ids = list(7);
+        body = key -> {
+            clear(key);
+            return "first";
+        };
+        store.hold(BatchOperation.Read.class::isInstance);
+
+        var result = kind.call(orders, ids);
+        ids.set(0, 8);
+        store.release();
+
+        assertThat(result.join()).isEqualTo("first");
+        body = key -> "a miss";
+        assertThat(kind.call(orders, list(7)).join()).isEqualTo("a miss");
     }
 
     @Test

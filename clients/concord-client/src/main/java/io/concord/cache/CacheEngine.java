@@ -120,13 +120,22 @@ public final class CacheEngine {
     /** Reads entries from the cluster by keys that the adapter has already encoded, and loads the missing ones. */
     public interface EntryLoads {
         <K, V> CompletionStage<Map<K, V>> getAll(Map<K, Key> names, @Nullable Type resultType, BulkRead<K, V> read);
+
+        /** For the adapter's own loads: returns whether a key has changed since it got this name, and logs that once. */
+        boolean hasKeyChanged(Object key, Key name);
     }
 
     /** Returns the entrance for an adapter that sends its changes itself. The integration must have no loader. */
     public EntryLoads entryLoads(ResultPolicy policy, Integration integration) {
         var cluster = new ClusterBackend(cache, integration, "", localCaches.stamps(), Retention.NONE);
-        var loads = new Loads(new CacheState(cluster, policy, evictionRetries));
+        var state = new CacheState(cluster, policy, evictionRetries);
+        var loads = new Loads(state);
         return new EntryLoads() {
+            @Override
+            public boolean hasKeyChanged(Object key, Key name) {
+                return state.hasKeyChanged(new SharedSlot(cluster, key, name, cluster.steps(), null, false), policy);
+            }
+
             @Override
             public <K, V> CompletionStage<Map<K, V>> getAll(
                     Map<K, Key> names, @Nullable Type resultType, BulkRead<K, V> read) {

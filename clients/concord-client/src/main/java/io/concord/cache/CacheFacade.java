@@ -298,13 +298,14 @@ final class CacheFacade implements EngineCache {
         keys.forEach(key -> Optional.ofNullable(readable(values, key, caller)).ifPresent(slot -> slots.put(key, slot)));
         var found = new HashMap<K, V>();
         var uncached = new LinkedHashSet<>(keys);
+        uncached.removeAll(slots.keySet());
         try {
             found.putAll(caller.await(cache.loads().getAll(slots, new BulkRead<>(loader, caller, true, misses -> {}))));
-            uncached.removeAll(slots.keySet());
         } catch (ConcordCacheException e) {
             if (caller.isWaiting() || !policy().isMiss(e)) {
                 throw e;
             }
+            uncached.addAll(keys);
         }
         if (!uncached.isEmpty()) {
             found.putAll(loader.apply(uncached));
@@ -344,13 +345,9 @@ final class CacheFacade implements EngineCache {
         Supplier<CompletionStage<Object>> loader = () -> entries().activity().timed(untimed);
         var values = values();
         var slot = readable(values, key, caller);
-        var kept = slot == null ? key : values.keyForLoad(slot);
-        if (kept != key) {
-            slot = readable(values, kept, caller);
-        }
         return slot == null
                 ? CompletableFuture.completedFuture(loader).thenComposeAsync(Supplier::get, caller)
-                : cache.loads().get(call, slot, loader, view.waitNanos());
+                : cache.loads().get(call, values.withFixedKey(slot), loader, view.waitNanos());
     }
 
     /** Returns null if the key cannot be stored and that counts as a miss. */
@@ -466,6 +463,17 @@ final class CacheFacade implements EngineCache {
     @Override
     public Supplier<@Nullable Object> snapshotKey(Object key) {
         return values().snapshotKey(key);
+    }
+
+    /** A shared key can also lack a snapshot because it had no stored form, which its read has reported. */
+    @Override
+    public boolean hasKeyChanged(Object key, Supplier<@Nullable Object> snapshot) {
+        var before = snapshot.get();
+        boolean hasChanged = !Objects.equals(key, before);
+        if (hasChanged && (before != null || isLocal())) {
+            state().explainChangedKey(key);
+        }
+        return hasChanged;
     }
 
     @Override

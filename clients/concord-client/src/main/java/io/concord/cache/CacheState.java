@@ -1,6 +1,7 @@
 package io.concord.cache;
 
 import io.concord.cache.adapter.Availability;
+import io.concord.cache.adapter.EngineCache.ArgumentCopies;
 import io.concord.cache.backend.Backend;
 import io.concord.cache.backend.Backend.EntrySlot;
 import io.concord.cache.backend.Backend.FillResult;
@@ -9,6 +10,7 @@ import io.concord.cache.backend.Backend.ReadResult;
 import io.concord.cache.backend.OwnWrites;
 import io.concord.cache.backend.Scope;
 import io.concord.cache.backend.Stages;
+import io.concord.jcache.api.CallContext;
 import io.concord.jcache.api.Outage;
 import io.concord.jcache.api.ResultPolicy;
 import io.concord.spi.Failures;
@@ -64,6 +66,7 @@ public final class CacheState implements OwnWrites {
 
     private final Semaphore detached = new Semaphore(DETACHED_MAX);
     private final AtomicBoolean hasExplainedDroppedLoads = new AtomicBoolean();
+    private final AtomicBoolean hasExplainedChangedKey = new AtomicBoolean();
 
     CacheState(Backend store, ResultPolicy policy, EvictionRetries evictionRetries) {
         this(store, policy, evictionRetries, new Availability.Connection(), EnumSet.allOf(Safeguard.class));
@@ -279,6 +282,34 @@ public final class CacheState implements OwnWrites {
                     "cache '" + store.name() + "': a rollback has dropped the values that its transaction had loaded,"
                             + " because they can contain uncommitted data. If the transaction only reads, declare it with"
                             + " @Transactional(readOnly = true). In Jakarta EE, name its exception in dontRollbackOn");
+        }
+    }
+
+    /** Call it when a loader has ended. Returns whether its key has changed, so that only its own caller may get the outcome. */
+    boolean hasKeyChanged(EntrySlot slot, CallContext call) {
+        boolean hasChanged;
+        try {
+            hasChanged = slot.hasKeyChanged();
+        } catch (RuntimeException | StackOverflowError hasLostItsForm) {
+            hasChanged = true;
+        }
+        if (!hasChanged || (call instanceof ArgumentCopies copies && copies.hasIntactCopies())) {
+            return false;
+        }
+        explainChangedKey(slot.key());
+        return true;
+    }
+
+    /** Names only the class, because a key can be private. */
+    void explainChangedKey(Object key) {
+        if (!hasExplainedChangedKey.getAndSet(true)) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "cache '" + store.name() + "': a key of the class "
+                            + key.getClass().getName()
+                            + " has changed during its load. Such a result is not cached, because it can depend on data"
+                            + " that the key lacked, such as the current user. Complete the key before the call, or let"
+                            + " the method change a copy");
         }
     }
 

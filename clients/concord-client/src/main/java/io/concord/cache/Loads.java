@@ -65,7 +65,8 @@ final class Loads {
         var waiting = IN_BULK_LOADER.get() == null ? KeyRead.Waiting.FOR_ONE_KEY : KeyRead.Waiting.NEVER;
         return origin.readOwn(own, slot).thenCompose(value -> {
             if (value == null && !own.isChanged()) {
-                var call = new Single(new KeyRead(running, origin, slot, waiting).waitingAtMost(waitNanos), loader);
+                var call = new Single(
+                        new KeyRead(running, origin, slot, waiting).waitingAtMost(waitNanos), context, loader);
                 return call.ask().whenComplete((loaded, failure) -> call.end(failure == null, since));
             }
             store.count(value != null, since);
@@ -74,8 +75,9 @@ final class Loads {
                     ? CompletableFuture.completedFuture(value)
                     : Stages.DONE
                             .thenComposeAsync(now -> loader.get(), slot.caller())
-                            .thenCompose(loaded ->
-                                    origin.awaitedFill(slot, loaded, stamp).thenApply(kept -> loaded));
+                            .thenCompose(loaded -> state.hasKeyChanged(slot, context)
+                                    ? CompletableFuture.completedFuture(loaded)
+                                    : origin.awaitedFill(slot, loaded, stamp).thenApply(kept -> loaded));
         });
     }
 
@@ -94,15 +96,28 @@ final class Loads {
         Object value;
         try {
             value = slot.isInMemory() ? null : counted(loader, load, activity);
-            if (value != null) {
+            if (value != null && !noteChangedKey(load, slot, context)) {
                 origin.awaitedFill(slot, value, load.missStamp);
             }
         } catch (Throwable e) {
+            noteChangedKey(load, slot, context);
             load.end().completeExceptionally(e);
             throw e;
         }
         load.end().complete(new Loaded(value, load.beganAt));
         return value;
+    }
+
+    /** Call it when the loader has ended. Returns whether the key has changed. Other instances then stop waiting for its loads. */
+    private boolean noteChangedKey(Load load, EntrySlot slot, CallContext context) {
+        if (!state.hasKeyChanged(slot, context)) {
+            return false;
+        }
+        load.hasKeyChanged = true;
+        if (!store.isLocal()) {
+            state.noteUnstored(slot.scope());
+        }
+        return true;
     }
 
     private Object counted(Supplier<Object> loader, Load load, CacheActivity activity) {
@@ -174,6 +189,7 @@ final class Loads {
                 loads.keySet().stream().map(wanted -> wanted.key).collect(Collectors.toCollection(LinkedHashSet::new));
         var values =
                 Stages.DONE.thenApply(now -> inBulkLoader(() -> call.loader().apply(keys)));
+        loads.forEach((wanted, load) -> noteChangedKey(load, wanted.read.slot, state.policy));
         // The failure for several keys, or by an interrupt, says nothing about another caller's key.
         boolean sharesFailure = values.isCompletedExceptionally()
                 && loads.size() == 1
@@ -260,12 +276,14 @@ final class Loads {
     /** One call of {@link #get}. */
     private final class Single {
         private final KeyRead read;
+        private final CallContext context;
         private final Supplier<CompletionStage<Object>> loader;
         private boolean loaded;
         private boolean detached;
 
-        Single(KeyRead read, Supplier<CompletionStage<Object>> loader) {
+        Single(KeyRead read, CallContext context, Supplier<CompletionStage<Object>> loader) {
             this.read = read;
+            this.context = context;
             this.loader = loader;
         }
 
@@ -303,7 +321,7 @@ final class Loads {
         private CompletionStage<Object> run(Load load) {
             loaded = true;
             load.thread = Thread.currentThread();
-            var loading = Stages.of(loader);
+            var loading = Stages.of(loader).whenComplete((value, failure) -> noteChangedKey(load, read.slot, context));
             load.thread = null;
             // Without the claim, another instance may store its value first, and the caller must get that one.
             var alone = read.claim.isHeld();
@@ -313,7 +331,8 @@ final class Loads {
                 var result = load.end();
                 return failure == null ? result.complete(value) : result.completeExceptionally(failure);
             });
-            return sent.handle((kept, failure) -> failure == null && alone && state.detach(kept, load.stamp))
+            return sent.handle((kept, failure) ->
+                            failure == null && alone && !load.hasKeyChanged && state.detach(kept, load.stamp))
                     .thenCompose(early -> {
                         detached = early;
                         return early ? loading : load.result.thenApply(Loaded::value);

@@ -5,6 +5,7 @@ import io.concord.cache.backend.Backend.EntrySlot;
 import io.concord.cache.backend.Scope;
 import io.concord.jcache.codec.ScalarKeys;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -45,13 +46,31 @@ final class RunningLoads {
         /** Guarded by this. */
         boolean overtaken;
 
+        /** Is set before the result completes. */
+        volatile boolean hasKeyChanged;
+
+        /** The load that the callers share who have waited for this one in vain. Guarded by {@link #result}. */
+        @Nullable Load successor;
+
         private final Object key;
+        private final OptionalLong oldestData;
 
         Load(Object key, TransactionalCall origin) {
             this.key = key;
             stamp = origin.aged(missStamp);
             long now = clock.incrementAndGet();
-            beganAt = origin.call().oldestData().isPresent() ? -1 : now;
+            oldestData = origin.call().oldestData();
+            beganAt = oldestData.isPresent() ? -1 : now;
+        }
+
+        /** Returns whether all data of this load is newer than a moment, given by the clock and by {@link System#nanoTime}. */
+        boolean isAfter(long at, long nanos) {
+            return oldestData.isPresent() ? oldestData.getAsLong() - nanos > 0 : beganAt > at;
+        }
+
+        /** Call it after the end. The change of a key that has no copy can show only in the comparison with another key. */
+        boolean isFor(Object loadKey) {
+            return !hasKeyChanged && key.equals(loadKey);
         }
 
         long ageNanos() {

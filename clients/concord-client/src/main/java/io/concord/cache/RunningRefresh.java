@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class RunningRefresh implements Refresh {
     private final RefreshClaim claim;
     private final EngineCache cache;
+    private final Object key;
     private final Supplier<@Nullable Object> keyAtClaim;
     private final long beganNanos = System.nanoTime();
 
@@ -23,6 +24,7 @@ final class RunningRefresh implements Refresh {
     RunningRefresh(RefreshClaim claim, EngineCache cache, Object key) {
         this.claim = claim;
         this.cache = cache;
+        this.key = key;
         this.keyAtClaim = cache.snapshotKey(key);
     }
 
@@ -57,8 +59,7 @@ final class RunningRefresh implements Refresh {
     @Override
     public void store(@Nullable Object loaded) {
         cache.countLoad(beganNanos);
-        var key = keyAtClaim.get();
-        if (key != null && loaded != null) {
+        if (loaded != null && !cache.hasKeyChanged(key, keyAtClaim)) {
             cache.fill(key, loaded, claim.stamp());
         }
         succeed();

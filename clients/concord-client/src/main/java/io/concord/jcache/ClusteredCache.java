@@ -66,7 +66,7 @@ sealed class ClusteredCache<K, V> extends SynchronousCache<K, V> implements Conc
                 manager.evictionRetries,
                 manager.waits);
         var wiring = open.wiring();
-        if (wiring.readsThrough()) {
+        if (wiring.loader().isConfigured()) {
             wiring.state()
                     .loadWith(engine.entryLoads(
                             FailurePolicy.ofReadThrough(

@@ -184,14 +184,14 @@ class LocalValuesTest {
     }
 
     @Test
-    void a_key_is_cached_as_it_was_at_the_call() {
+    void a_key_that_changes_during_its_load_is_not_cached() {
         var results = start(LOCAL).results;
         var key = new ArrayList<>(List.of("tea"));
 
         results.get(key, () -> key.add("coffee"));
 
         assertThat(results.get(key)).isNull();
-        assertThat(results.get(List.of("tea"))).isEqualTo(true);
+        assertThat(results.get(List.of("tea"))).isNull();
     }
 
     @Test

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import com.github.benmanes.caffeine.cache.stats.StatsCounter;
 import io.concord.cache.adapter.LocalHits;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -151,7 +152,7 @@ final class Reads<K, V> {
                 throw e;
             }
         });
-        return collect(keys, key -> missing.contains(key) ? loaded.get(key) : found.get(key));
+        return collect(keys, key -> found.containsKey(key) ? found.get(key) : loaded.get(key));
     }
 
     private void countBulkLoad(boolean hasValues, long sinceNanos) {
@@ -163,9 +164,14 @@ final class Reads<K, V> {
             Set<K> keys, Function<? super Set<K>, ? extends Map<? extends K, ? extends V>> loader) {
         keys.forEach(cache.calls::forget);
         long stamp = cache.framework.engine().stamp();
+        var watch = cache.framework.engine().watchKeys(keys);
         var loaded = cache.framework.<Map<? extends K, ? extends V>>load(
                 () -> requireNonNull(loader.apply(keys), "the loaded map"));
+        var changed = new HashSet<>(watch.get());
         loaded.result().forEach((key, value) -> {
+            if (changed.contains(key)) {
+                return;
+            }
             var stored = loaded.toStore().apply(requireNonNull(value, "a loaded value"));
             cache.fill(
                     requireNonNull(key, "a loaded key"),

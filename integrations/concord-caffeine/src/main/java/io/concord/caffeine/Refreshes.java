@@ -100,10 +100,15 @@ final class Refreshes<K, V> {
         long since = System.nanoTime();
         var present = (V) cache.peek(key);
         var old = present != null && cache.entries.isCurrent(key, present) ? present : null;
+        var before = framework.engine().snapshotKey(key);
         var loading = reload(key, old, executor);
         var stored = loading.whenComplete((value, failure) -> framework.engine().countLoad(since))
                 .thenApply(value -> {
-                    new Writes(cache).replace(key, isReported(key, value, old) ? null : value, stamp);
+                    if (framework.engine().hasKeyChanged(key, before)) {
+                        new Writes(cache).replace(requireNonNullElse(before.get(), key), null, stamp);
+                    } else {
+                        new Writes(cache).replace(key, isReported(key, value, old) ? null : value, stamp);
+                    }
                     return value;
                 });
         return watched(key, stored, since, () -> loading.cancel(false));

@@ -147,12 +147,12 @@ class CachedMethodsTest {
     }
 
     @Test
-    void a_method_cannot_change_its_key() throws Exception {
+    void the_result_of_a_method_that_changes_its_key_is_not_cached() throws Exception {
         var names = new ArrayList<>(List.of("tea", "milk"));
 
         prices.get(names, () -> names.remove(0));
 
-        assertThat(prices.get(List.of("tea", "milk"), () -> "a miss")).isEqualTo("tea");
+        assertThat(prices.get(List.of("tea", "milk"), () -> "a miss")).isEqualTo("a miss");
         assertThat(prices.get(names, () -> "a miss")).isEqualTo("a miss");
     }
 

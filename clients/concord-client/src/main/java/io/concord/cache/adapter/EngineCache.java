@@ -4,11 +4,14 @@ import io.concord.cache.backend.Retention;
 import io.concord.jcache.api.CachedResults;
 import io.concord.jcache.api.CallContext;
 import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +21,12 @@ import org.jspecify.annotations.Nullable;
 public interface EngineCache extends CachedResults {
     /** The step in which {@code getAsync} starts its loader, or begins to wait for another caller's load. Earlier steps only read. */
     interface AfterMiss extends Runnable {}
+
+    /** The context of a call whose loader can get copies of the arguments, because its caller reuses them. */
+    interface ArgumentCopies {
+        /** Returns whether the loader has got such copies, and all arguments of its key are still as they were at the call. */
+        boolean hasIntactCopies();
+    }
 
     /** Call it once, when an adapter opens its cache. An implementation of the application gets none of the further abilities. */
     static EngineCache of(CachedResults results) {
@@ -81,6 +90,22 @@ public interface EngineCache extends CachedResults {
 
     /** Returns the valid value. That counts as a read only if the memory alone cannot tell, as in a transaction or an outage. */
     @Nullable Object peek(Object key);
+
+    /**
+     * Returns whether a key no longer equals its {@linkplain #snapshotKey snapshot}, and logs that once. An adapter that runs a load itself
+     * asks at the end of that load. The result for a changed key belongs to no key, and must not be stored.
+     */
+    boolean hasKeyChanged(Object key, Supplier<@Nullable Object> snapshot);
+
+    /** Call it before a load of these keys. Afterwards, the supplier returns those that {@linkplain #hasKeyChanged have changed}. */
+    default <K> Supplier<List<K>> watchKeys(Collection<K> keys) {
+        var snapshots =
+                keys.stream().map(key -> Map.entry(key, snapshotKey(key))).toList();
+        return () -> snapshots.stream()
+                .filter(each -> hasKeyChanged(each.getKey(), each.getValue()))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
 
     /** Reads several keys, and runs the loader on this thread for the missing ones. Counts neither reads nor loads. */
     <K, V> Map<K, V> getAll(Set<K> keys, Function<Set<K>, Map<K, V>> loader);

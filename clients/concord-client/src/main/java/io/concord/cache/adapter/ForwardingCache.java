@@ -100,6 +100,11 @@ public class ForwardingCache implements EngineCache {
     }
 
     @Override
+    public boolean hasKeyChanged(Object key, Supplier<@Nullable Object> snapshot) {
+        return engine == null ? !key.equals(snapshot.get()) : engine.hasKeyChanged(key, snapshot);
+    }
+
+    @Override
     public @Nullable Refresh claimRefresh(Object key) {
         return engine == null ? null : engine.claimRefresh(key);
     }

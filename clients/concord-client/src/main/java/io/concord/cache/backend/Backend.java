@@ -190,6 +190,16 @@ public interface Backend extends Relay.Store {
             return false;
         }
 
+        /** Returns whether a writer is committing a change of this local key, so that no load of it is stored now. */
+        default boolean isAnnounced() {
+            return false;
+        }
+
+        /** Returns whether the application's key object no longer equals the key for which this slot was made. */
+        default boolean hasKeyChanged() {
+            return false;
+        }
+
         /** Returns whether the loader must run before the call returns, because the caller's thread does not wait. */
         default boolean loadsAtOnce() {
             return false;

@@ -69,9 +69,9 @@ public interface ValueStore {
     /** Stores the value unless the slot has one. A local value is also refused if its key has changed after the stamp. */
     CompletionStage<FillResult> create(EntrySlot slot, Object value, Set<String> tags, long stamp);
 
-    /** Returns the key of a slot in a form that the loader cannot change. */
-    default Object keyForLoad(EntrySlot slot) {
-        return slot.key();
+    /** Returns a slot that can store its value even if the application changes the key object. */
+    default EntrySlot withFixedKey(EntrySlot slot) {
+        return slot;
     }
 
     /** See {@link io.concord.jcache.api.CachedResults#snapshotKey}. */

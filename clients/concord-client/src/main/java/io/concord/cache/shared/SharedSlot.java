@@ -24,6 +24,7 @@ import io.concord.core.model.Precondition;
 import io.concord.core.model.Tags;
 import io.concord.core.model.Value;
 import io.concord.jcache.api.RefusedException;
+import io.concord.jcache.codec.Immutables;
 import io.concord.jcache.codec.NullValues;
 import java.lang.reflect.Type;
 import java.util.Objects;
@@ -37,11 +38,13 @@ import org.jspecify.annotations.Nullable;
  * One entry in the cluster, as one call of a cached method uses it. Reads run on the caller's executor. Writes run in the
  * background, so they continue if the caller is interrupted.
  *
+ * @param given the application's key object, of which {@code key} can be a copy
  * @param isResult false for the value of a JCache loader, which need not come back equal
  */
 public record SharedSlot(
         ClusterBackend cluster,
         Object key,
+        Object given,
         Key name,
         Caller caller,
         @Nullable Type resultType,
@@ -50,12 +53,28 @@ public record SharedSlot(
         implements EntrySlot {
     public SharedSlot(
             ClusterBackend cluster, Object key, Key name, Caller caller, @Nullable Type resultType, boolean isResult) {
-        this(cluster, key, name, caller, resultType, isResult, false);
+        this(cluster, key, key, name, caller, resultType, isResult, false);
     }
 
     @Override
     public EntrySlot inBackground() {
-        return new SharedSlot(cluster, key, name, caller, resultType, isResult, true);
+        return new SharedSlot(cluster, key, given, name, caller, resultType, isResult, true);
+    }
+
+    SharedSlot withCopy(Object copy) {
+        return new SharedSlot(cluster, copy, given, name, caller, resultType, isResult, isInBackground);
+    }
+
+    /** A name can include fields that {@code equals} ignores, so another name alone proves no change. */
+    @Override
+    public boolean hasKeyChanged() {
+        if (Immutables.isKey(given)) {
+            return false;
+        }
+        var keys = entries().store().keys();
+        var stored = cluster.stored(given);
+        return !keys.encode(stored).equals(name)
+                && !stored.equals(key == given ? keys.decode(name) : cluster.stored(key));
     }
 
     @Override

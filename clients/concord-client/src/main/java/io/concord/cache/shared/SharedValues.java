@@ -127,8 +127,8 @@ public final class SharedValues implements ValueStore {
     }
 
     @Override
-    public Object keyForLoad(EntrySlot slot) {
-        return slot.scope() instanceof Scope.One one ? snapshots.forLoad(slot.key(), one.name()) : slot.key();
+    public EntrySlot withFixedKey(EntrySlot slot) {
+        return slot instanceof SharedSlot shared ? shared.withCopy(snapshots.forLoad(slot.key(), shared.name())) : slot;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.concord.jcache.codec;
 
+import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -8,12 +9,14 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Currency;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Recognizes objects that can never change, with all that they contain. In doubt, an object counts as mutable. */
@@ -41,6 +44,29 @@ public final class Immutables {
     /** Has no maps, because a read can change the order of a {@code LinkedHashMap}. */
     private static final Pattern VIEW =
             Pattern.compile("java[.]util[.]Collections[$]Unmodifiable(RandomAccessList|List|Set)");
+
+    /** The fields of a record; empty if one of them cannot be read. */
+    private static final ClassValue<Optional<List<Field>>> FIELDS = new ClassValue<>() {
+        @Override
+        protected Optional<List<Field>> computeValue(Class<?> type) {
+            var fields = Stream.of(type.getDeclaredFields())
+                    .filter(field -> !Modifier.isStatic(field.getModifiers()))
+                    .toList();
+            return fields.stream().allMatch(Field::trySetAccessible) ? Optional.of(fields) : Optional.empty();
+        }
+    };
+
+    /** The compiler's {@code equals} of a record is final. Another one may ignore a component. */
+    private static final ClassValue<Boolean> HAS_GENERATED_EQUALS = new ClassValue<>() {
+        @Override
+        protected Boolean computeValue(Class<?> type) {
+            try {
+                return Modifier.isFinal(type.getMethod("equals", Object.class).getModifiers());
+            } catch (NoSuchMethodException e) {
+                return false;
+            }
+        }
+    };
 
     private final boolean isKey;
     private final Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>(4));
@@ -100,18 +126,18 @@ public final class Immutables {
 
     /** Reads the fields, because an accessor may return a copy of a mutable one. */
     private boolean testRecord(Object record) {
-        var type = record.getClass();
+        var fields = FIELDS.get(record.getClass());
+        if (fields.isEmpty() || (isKey && !HAS_GENERATED_EQUALS.get(record.getClass()))) {
+            return false;
+        }
         try {
-            for (var component : type.getRecordComponents()) {
-                var field = type.getDeclaredField(component.getName());
-                if (!field.trySetAccessible() || !test(field.get(record))) {
+            for (var field : fields.get()) {
+                if (!test(field.get(record))) {
                     return false;
                 }
             }
-            // The compiler's equals is final. Another one may ignore a component.
-            return !isKey
-                    || Modifier.isFinal(type.getMethod("equals", Object.class).getModifiers());
-        } catch (ReflectiveOperationException e) {
+            return true;
+        } catch (IllegalAccessException e) {
             return false;
         }
     }

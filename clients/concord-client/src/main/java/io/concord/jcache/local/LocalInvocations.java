@@ -66,6 +66,7 @@ public final class LocalInvocations<K, V> {
         private final K key;
         private final @Nullable V before;
         private final long stamp;
+        private final Supplier<@Nullable Object> keyBefore;
         private final ProcessedEntry<K, V> entry;
         private final @Nullable T result;
 
@@ -73,6 +74,7 @@ public final class LocalInvocations<K, V> {
             this.key = key;
             this.before = cache.peek(key);
             this.stamp = cache.results.stamp();
+            this.keyBefore = before == null && cache.readsThrough ? cache.results.snapshotKey(key) : () -> key;
             this.entry = new ProcessedEntry<>(key, new EntryState<>(before, 0, 0), cache.wiring.loader());
             this.result = entry.process(processor, arguments);
         }
@@ -96,11 +98,15 @@ public final class LocalInvocations<K, V> {
                             yield Stages.DONE;
                         }
                         case LOADED ->
-                            writes.store(
-                                            key,
-                                            entry.getValue(),
-                                            cache.calls.beginPut(key, stamp).asLoad())
-                                    .write();
+                            cache.results.hasKeyChanged(key, keyBefore)
+                                    ? Stages.DONE
+                                    : writes.store(
+                                                    key,
+                                                    entry.getValue(),
+                                                    cache.calls
+                                                            .beginPut(key, stamp)
+                                                            .asLoad())
+                                            .write();
                         case SET -> create();
                         case REMOVED -> writes.delete(key);
                     });

@@ -6,6 +6,7 @@ import io.concord.jcache.api.ConcordCacheException;
 import io.concord.jcache.operation.WriteThrough;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -192,11 +193,17 @@ public record LocalWrites<K, V>(LocalParts<K, V> cache) {
                 .toList();
     }
 
-    /** Replaces the values of all instances, so this is a change. A key without a value is evicted. */
+    /** Replaces the values of all instances, so this is a change. A key without a value is evicted, and so is one that the loader changes. */
     private void reload(Set<K> keys) {
         long stamp = cache.results.stamp();
+        var snapshots = new IdentityHashMap<K, Supplier<@Nullable Object>>();
+        keys.forEach(key -> snapshots.put(key, cache.results.snapshotKey(key)));
         var loaded = cache.wiring.loader().loadAll(keys);
         each(keys, key -> {
+            var before = Objects.requireNonNull(snapshots.get(key));
+            if (cache.results.hasKeyChanged(key, before)) {
+                return cache.results.evict(Objects.requireNonNullElse(before.get(), key));
+            }
             var value = loaded.get(key);
             return value == null
                     ? evict(key)

@@ -1,6 +1,7 @@
 package io.concord.jcache.operation;
 
 import io.concord.cache.CacheEngine;
+import io.concord.core.model.Key;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -12,9 +13,14 @@ public final class OperationState {
 
     private volatile CacheEngine.@Nullable EntryLoads loads;
 
-    /** Call it before the first read of a cache that reads through. */
+    /** Call it before the first load of a cache that has a loader. */
     public void loadWith(CacheEngine.EntryLoads ofEngine) {
         loads = ofEngine;
+    }
+
+    /** Returns whether a loader has changed a key that had this name. Its value must not be stored then. */
+    public boolean hasKeyChanged(Object key, Key name) {
+        return loads().hasKeyChanged(key, name);
     }
 
     CacheEngine.EntryLoads loads() {

@@ -69,7 +69,12 @@ public record Preloads<K, V>(Call<K, V> call) {
 
     private CompletionStage<Integer> load(
             Set<K> wanted, BiFunction<K, V, CompletionStage<OperationResult<Boolean>>> store) {
-        var loaded = call.wiring().loader().loadAll(wanted);
+        var names = wanted.stream().map(key -> Map.entry(key, call.name(key))).toList();
+        var loaded = new HashMap<>(call.wiring().loader().loadAll(wanted));
+        names.stream()
+                .filter(name -> loaded.containsKey(name.getKey()))
+                .filter(name -> call.wiring().state().hasKeyChanged(name.getKey(), name.getValue()))
+                .forEach(name -> loaded.remove(name.getKey()));
         return call.onceNotified(
                 Pipeline.each(loaded.entrySet(), entry -> store.apply(entry.getKey(), entry.getValue()))
                         .thenApply(all -> Call.all(all, all.size())));

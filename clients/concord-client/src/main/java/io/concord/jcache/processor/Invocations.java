@@ -83,9 +83,12 @@ public record Invocations<K, V>(Call<K, V> call) {
             case READ -> decision(Step.touch(state, expiry.forAccess()), returned, state, 0);
             case LOADED ->
                 decision(
-                        expiry.forCreation()
-                                .<Step>map(term -> new Step.Fill(call.loaded(name, key, entry.getValue()), term, stamp))
-                                .orElseGet(() -> Step.remove(state)),
+                        call.wiring().state().hasKeyChanged(key, name)
+                                ? Step.leave()
+                                : expiry.forCreation()
+                                        .<Step>map(term ->
+                                                new Step.Fill(call.loaded(name, key, entry.getValue()), term, stamp))
+                                        .orElseGet(() -> Step.remove(state)),
                         returned,
                         state,
                         0);

@@ -80,14 +80,14 @@ record Advice(
         var operation = call.operation();
         var key = keys.apply(call);
         shared.settle();
-        var result = values.apply(call).lookUp(key, operation.resultType(), skipGet);
+        var result = values.apply(call).lookUp(call, key, operation.resultType(), skipGet);
         if (!skipGet && result.value != null) {
             return operation.returnsStage() ? CompletableFuture.completedFuture(result.value) : result.value;
         }
         if (result.isRefresh()) {
             return refresh(operation, shared, body, result);
         }
-        var failure = exceptions == null ? null : exceptions.apply(call).lookUp(key, Exception.class, skipGet);
+        var failure = exceptions == null ? null : exceptions.apply(call).lookUp(call, key, Exception.class, skipGet);
         if (!skipGet && failure != null && failure.value instanceof Exception cached) {
             if (operation.returnsStage()) {
                 return CompletableFuture.failedFuture(cached);

@@ -8,6 +8,7 @@ import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.cache.annotation.CacheInvocationParameter;
@@ -46,6 +47,17 @@ record Invocation(Operation operation, InvocationContext call) implements CacheK
                 .toList();
         var only = parts.size() == 1 ? parts.get(0) : null;
         return only == null || only instanceof List ? parts : only;
+    }
+
+    /** Returns a supplier of the key in its present state. The default key has copies of arrays, so it is built again. */
+    Supplier<Object> following(Object key) {
+        for (var parameter : getKeyParameters()) {
+            var value = parameter.getValue();
+            if (value != null && value.getClass().isArray() && key.equals(defaultKey())) {
+                return this::defaultKey;
+            }
+        }
+        return () -> key;
     }
 
     private static @Nullable Object withoutArrays(@Nullable Object value) {

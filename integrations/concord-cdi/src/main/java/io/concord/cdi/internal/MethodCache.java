@@ -40,11 +40,12 @@ final class MethodCache extends PlainDirectCache {
 
         private final @Nullable Refresh refresh;
         private final Supplier<@Nullable Object> keyAtCall;
+        private final Supplier<Object> keyNow;
         private final long stamp;
         private final long missedNanos;
         private final CallContext load;
 
-        private Lookup(Object key, Type type, boolean skipGet) {
+        private Lookup(Invocation call, Object key, Type type, boolean skipGet) {
             var own = viewFor(type);
             var found = own.get(key);
             this.refresh = found == null || skipGet || found instanceof Exception ? null : own.claimRefresh(key);
@@ -53,21 +54,23 @@ final class MethodCache extends PlainDirectCache {
             this.missedNanos = value == null ? System.nanoTime() : 0;
             this.load = value == null || skipGet ? context(type) : MethodCache.this;
             this.keyAtCall = value == null || skipGet ? results.snapshotKey(key) : () -> key;
+            this.keyNow = value == null || skipGet ? call.following(key) : () -> key;
         }
 
         void fill(@Nullable Object result) {
             var loaded = isReusable(result) ? result : null;
+            var key = keyNow.get();
+            boolean hasKeyChanged = results.hasKeyChanged(key, keyAtCall);
             if (refresh != null) {
-                refresh.store(loaded);
+                refresh.store(hasKeyChanged ? null : loaded);
                 return;
             }
             if (value == null) {
                 results.countLoad(missedNanos);
             }
-            var key = keyAtCall.get();
-            if (key != null && loaded != null) {
+            if (!hasKeyChanged && loaded != null) {
                 await(results.in(load).fill(key, loaded, stamp));
-            } else if (key != null) {
+            } else if (!hasKeyChanged) {
                 results.returned(key, null, stamp);
             }
         }
@@ -82,10 +85,12 @@ final class MethodCache extends PlainDirectCache {
             }
         }
 
+        /** Only evicts the key if the method has changed it. */
         void replace(@Nullable Object loaded) {
             var key = keyAtCall.get();
             if (key != null) {
-                new Changes(load, new CacheTransaction(), true, PendingPut.UNDATED.afterMiss(stamp)).put(key, loaded);
+                new Changes(load, new CacheTransaction(), true, PendingPut.UNDATED.afterMiss(stamp))
+                        .put(key, results.hasKeyChanged(keyNow.get(), keyAtCall) ? null : loaded);
             }
         }
     }
@@ -100,8 +105,8 @@ final class MethodCache extends PlainDirectCache {
         return false;
     }
 
-    Lookup lookUp(Object key, Type type, boolean skipGet) {
-        return new Lookup(key, type, skipGet);
+    Lookup lookUp(Invocation call, Object key, Type type, boolean skipGet) {
+        return new Lookup(call, key, type, skipGet);
     }
 
     /**

@@ -6,6 +6,7 @@ import io.quarkus.cache.DefaultCacheKey;
 import io.quarkus.cache.runtime.AbstractCache;
 import java.lang.reflect.Array;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +22,28 @@ final class Keys {
             return elements(composite.getKeyElements());
         }
         return key instanceof DefaultCacheKey ? List.of() : key instanceof List ? List.of(key) : key;
+    }
+
+    /** The engine's key has copies of arrays. Call this after a load, so that the engine sees whether their elements have changed. */
+    // Justification: toEngine has made the list.
+    @SuppressWarnings("unchecked")
+    static void update(Object ofEngine, Object key) {
+        if (key instanceof CompositeCacheKey composite && hasCopiedPart(composite)) {
+            var now = elements(composite.getKeyElements());
+            if (!now.equals(ofEngine)) {
+                Collections.copy((List<@Nullable Object>) ofEngine, now);
+            }
+        }
+    }
+
+    private static boolean hasCopiedPart(CompositeCacheKey key) {
+        for (var element : key.getKeyElements()) {
+            if (element instanceof CompositeCacheKey
+                    || (element != null && element.getClass().isArray())) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static List<@Nullable Object> elements(Object array) {

@@ -90,7 +90,16 @@ public final class QuarkusCache extends CaffeineCacheImpl {
     @Nullable Object get(EngineCache view, Object key, Supplier<@Nullable Object> loader) {
         var plain = Keys.toEngine(key);
         var hit = direct.calls().find(plain);
-        return toApplication(hit != null ? hit : view.get(plain, () -> toEngine(LoadingThreads.during(loader::get))));
+        return toApplication(
+                hit != null
+                        ? hit
+                        : view.get(plain, () -> {
+                            try {
+                                return toEngine(LoadingThreads.during(loader::get));
+                            } finally {
+                                Keys.update(plain, key);
+                            }
+                        }));
     }
 
     @Override
@@ -115,6 +124,8 @@ public final class QuarkusCache extends CaffeineCacheImpl {
             var load = Uni.createFrom()
                     .<V>deferred(() -> Objects.requireNonNull(LoadingThreads.during(loader::get)))
                     .runSubscriptionOn(subscriber::runLoader)
+                    .onItemOrFailure()
+                    .invoke(() -> Keys.update(plain, key))
                     .map(QuarkusCache::toEngine);
             return subscriber
                     .read(steps -> view.getAsync(plain, () -> load.subscribeAsCompletionStage(context), steps))
