@@ -133,7 +133,7 @@ public final class CacheEngine {
         return new EntryLoads() {
             @Override
             public boolean hasKeyChanged(Object key, Key name) {
-                return state.hasKeyChanged(new SharedSlot(cluster, key, name, cluster.steps(), null, false), policy);
+                return state.hasKeyChanged(slot(cluster, key, name, null, cluster.steps()), policy);
             }
 
             @Override
@@ -147,8 +147,13 @@ public final class CacheEngine {
     private static <K> Map<K, EntrySlot> slots(
             ClusterBackend cluster, Map<K, Key> names, @Nullable Type resultType, Caller caller) {
         var slots = new HashMap<K, EntrySlot>();
-        names.forEach((key, name) -> slots.put(key, new SharedSlot(cluster, key, name, caller, resultType, false)));
+        names.forEach((key, name) -> slots.put(key, slot(cluster, key, name, resultType, caller)));
         return slots;
+    }
+
+    private static EntrySlot slot(
+            ClusterBackend cluster, Object key, Key name, @Nullable Type resultType, Caller caller) {
+        return new SharedSlot(cluster, key, name, caller, resultType, false);
     }
 
     private @Nullable LocalBackend localEntries(ClusterBackend cluster, ResultMode mode, LocalBackend.Times times) {

@@ -190,11 +190,6 @@ public interface Backend extends Relay.Store {
             return false;
         }
 
-        /** Returns whether a writer is committing a change of this local key, so that no load of it is stored now. */
-        default boolean isAnnounced() {
-            return false;
-        }
-
         /** Returns whether the application's key object no longer equals the key for which this slot was made. */
         default boolean hasKeyChanged() {
             return false;
