@@ -294,9 +294,9 @@ class ChangingKeysTest {
         instances.advance(Duration.ofSeconds(11));
 
         cache.invalidate(of("unused"));
-        cache.get(new Query());
 
-        assertThat(loader.loads()).hasValue(1);
+        assertThat(cache.get(new Query())).isEqualTo("load 1");
+
         assertThat(cache.getAllPresent(List.of(new Query(), of("ann")))).isEmpty();
     }
 }

@@ -56,7 +56,8 @@ public interface CachedResults {
 
     /**
      * Returns the value. After a miss, one caller runs its loader, on its own thread. With local values, the callers in this instance
-     * share that load. With shared values, the callers in all instances share it.
+     * share that load. With shared values, the callers in all instances share it. If the key object changes during the load, only
+     * the load's own caller gets the result.
      */
     Object get(Object key, Supplier<Object> loader);
 
