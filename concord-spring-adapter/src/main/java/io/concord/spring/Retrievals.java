@@ -142,7 +142,10 @@ final class Retrievals {
                 .whenCompleteAsync((stored, failure) -> {}, call.withContext(continuations));
     }
 
-    /** Runs the method here, but does not wait for the load of another caller. If a tag outdates that load, the pool runs it. */
+    /**
+     * Runs the method here, but does not wait for the load of another caller. If a tag outdates that load, the pool runs it. While the key
+     * is announced, this thread waits for its turn, unless it is an event loop.
+     */
     private CompletionStage<Object> loadLocally(
             @Nullable AsynchronousCall call, Object key, Supplier<CompletionStage<Object>> loader) {
         var mayWait = !isOnNonBlockingThread();
@@ -151,14 +154,15 @@ final class Retrievals {
         }
         Executor context = call == null ? Runnable::run : call.withContext(Runnable::run);
         var thread = new WaitingThread(continuations);
+        boolean holdsThread = mayWait && (call == null || !call.mustSuspend());
         var loaded = cache.in(call)
                 .getAsync(
                         key,
                         () -> CompletableFuture.supplyAsync(loader, context).thenCompose(stage -> stage),
-                        thread);
+                        holdsThread ? thread : thread::execute);
         // The first step ends a hit, runs the method, or joins another load.
         var ended = loaded.whenCompleteAsync((stored, failure) -> {}, thread);
-        if (mayWait && (call == null || !call.mustSuspend())) {
+        if (holdsThread) {
             thread.runFirst();
         } else {
             thread.runQueued();
@@ -182,7 +186,7 @@ final class Retrievals {
             return loading;
         };
         var loaded = CompletableFuture.completedFuture(key)
-                .thenCompose(given -> cache.in(call).getAsync(given, body, thread))
+                .thenCompose(given -> cache.in(call).getAsync(given, body, thread::execute))
                 .whenCompleteAsync(
                         (stored, failure) -> {
                             pending.remove(begun);

@@ -1,13 +1,15 @@
 package io.concord.spring;
 
+import io.concord.cache.adapter.EngineCache;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 
 /** Runs the steps of a load on the thread that waits for it. Later steps run on another executor. */
-final class WaitingThread implements Executor {
+final class WaitingThread implements EngineCache.HeldThread {
     private final LinkedBlockingQueue<Runnable> steps = new LinkedBlockingQueue<>();
     private final Executor afterwards;
     private boolean released;
+    private boolean stays;
 
     WaitingThread(Executor afterwards) {
         this.afterwards = afterwards;
@@ -40,9 +42,17 @@ final class WaitingThread implements Executor {
         }
     }
 
-    /** Waits for the first step, and runs it and those that follow at once. */
+    @Override
+    public void stay() {
+        stays = true;
+    }
+
+    /** Waits for the first step, and for each that {@link #stay} announces. Runs them, and those that follow at once. */
     void runFirst() {
-        next().run();
+        do {
+            stays = false;
+            next().run();
+        } while (stays);
         runQueued();
     }
 
