@@ -159,7 +159,7 @@ final class Retrievals {
                 .getAsync(
                         key,
                         () -> CompletableFuture.supplyAsync(loader, context).thenCompose(stage -> stage),
-                        holdsThread ? thread : thread::execute);
+                        holdsThread ? thread.held() : thread);
         // The first step ends a hit, runs the method, or joins another load.
         var ended = loaded.whenCompleteAsync((stored, failure) -> {}, thread);
         if (holdsThread) {
@@ -186,7 +186,7 @@ final class Retrievals {
             return loading;
         };
         var loaded = CompletableFuture.completedFuture(key)
-                .thenCompose(given -> cache.in(call).getAsync(given, body, thread::execute))
+                .thenCompose(given -> cache.in(call).getAsync(given, body, thread))
                 .whenCompleteAsync(
                         (stored, failure) -> {
                             pending.remove(begun);

@@ -5,7 +5,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 
 /** Runs the steps of a load on the thread that waits for it. Later steps run on another executor. */
-final class WaitingThread implements EngineCache.HeldThread {
+final class WaitingThread implements Executor {
     private final LinkedBlockingQueue<Runnable> steps = new LinkedBlockingQueue<>();
     private final Executor afterwards;
     private boolean released;
@@ -42,12 +42,22 @@ final class WaitingThread implements EngineCache.HeldThread {
         }
     }
 
-    @Override
-    public void stay() {
-        stays = true;
+    /** Returns this thread for a caller that will call {@link #runFirst}. */
+    Executor held() {
+        return new EngineCache.HeldThread() {
+            @Override
+            public void execute(Runnable step) {
+                WaitingThread.this.execute(step);
+            }
+
+            @Override
+            public void stay() {
+                stays = true;
+            }
+        };
     }
 
-    /** Waits for the first step, and for each that {@link #stay} announces. Runs them, and those that follow at once. */
+    /** Waits for the first step, and for each that the engine announces through {@link #held}. Runs them, and those that follow at once. */
     void runFirst() {
         do {
             stays = false;
