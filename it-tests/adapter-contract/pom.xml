@@ -44,6 +44,13 @@
       <artifactId>concord-spring-adapter</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- The far writer, and the generated callers that overlap with a commit. -->
+    <dependency>
+      <groupId>io.concord</groupId>
+      <artifactId>concord-spring-adapter</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>io.concord</groupId>
       <artifactId>concord-cdi</artifactId>

@@ -7,6 +7,7 @@ import java.util.Date;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The kinds of keys. Two arguments with the same id are equal, but their variants may be built differently. */
@@ -43,6 +44,10 @@ enum Argument {
             case USER -> new User(id, variant);
             case WITHOUT_EQUALS -> new Graphs.Bean().with(id);
         };
+    }
+
+    static List<Argument> usual() {
+        return Stream.of(values()).filter(argument -> !argument.isUnusual()).toList();
     }
 
     boolean isUnusual() {

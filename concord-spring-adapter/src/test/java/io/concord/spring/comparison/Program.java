@@ -1,5 +1,7 @@
 package io.concord.spring.comparison;
 
+import static io.concord.spring.comparison.overlap.Overlap.pick;
+
 import io.concord.spring.comparison.Signature.Advice;
 import io.concord.spring.comparison.Signature.Returns;
 import java.util.ArrayList;
@@ -7,7 +9,6 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /** A random series of requests that read and update two rows. Each update evicts or replaces its cached result. */
 record Program(Argument argument, boolean unusualValues, long firstRow, List<Request> requests) {
@@ -86,9 +87,7 @@ record Program(Argument argument, boolean unusualValues, long firstRow, List<Req
             boolean commits = random.nextInt(isShort || transaction == Transaction.SPRING_READ_ONLY ? 2 : 10) != 0;
             requests.add(new Request(random.nextInt(isShort ? 2 : 3), transaction, commits, calls, call.apply(read)));
         }
-        var arguments = Stream.of(Argument.values())
-                .filter(argument -> isShort || !argument.isUnusual())
-                .toList();
+        var arguments = isShort ? List.of(Argument.values()) : Argument.usual();
         boolean unusualValues = (isShort || !read.caching().canRefresh()) && random.nextBoolean();
         return new Program(pick(random, arguments), unusualValues, random.nextLong(), requests);
     }
@@ -105,9 +104,5 @@ record Program(Argument argument, boolean unusualValues, long firstRow, List<Req
                 && (method.returns() == read.returns()
                         ? (method.advice() == Advice.ASYNC) == (read.advice() == Advice.ASYNC)
                         : method.returns() == Returns.OBJECT && method.caching() == Signature.Caching.EVICT);
-    }
-
-    private static <T> T pick(Random random, List<T> choices) {
-        return choices.get(random.nextInt(choices.size()));
     }
 }

@@ -187,7 +187,7 @@ final class Run {
         return Math.floorMod(row, 20);
     }
 
-    private static CompletableFuture<?> subscribe(@Nullable Object answer) {
+    static CompletableFuture<?> subscribe(@Nullable Object answer) {
         if (answer instanceof Flux<?> flux) {
             return flux.collectList().toFuture();
         }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
+import org.springframework.util.ClassUtils;
 
 /** One method of the generated bean, which has a method for each combination. */
 record Signature(Returns returns, Caching caching, Advice advice) {
@@ -112,7 +113,12 @@ record Signature(Returns returns, Caching caching, Advice advice) {
     }
 
     /** Compiles and loads the class of the bean. It inherits its methods from a generic class. */
-    static Class<?> compile(Path folder) throws IOException, IllegalAccessException {
+    static synchronized Class<?> compile(Path folder) throws IOException, IllegalAccessException {
+        var name = Signature.class.getPackageName() + ".Shop";
+        // Another test can have loaded the class already.
+        if (ClassUtils.isPresent(name, Signature.class.getClassLoader())) {
+            return ClassUtils.resolveClassName(name, Signature.class.getClassLoader());
+        }
         var source = Files.writeString(folder.resolve("Methods.java"), """
                 package %s;
                 import org.springframework.cache.annotation.*;

@@ -59,13 +59,17 @@ class CommitComparisonTest {
     @ParameterizedTest
     @CsvSource({
         "JDBC, HEALTHY",
+        "JDBC, FAR",
         "JDBC, CUT_OFF",
         "JPA, HEALTHY",
+        "JPA, FAR",
         "JPA, STRICT",
         "JPA, CUT_OFF",
         "SECOND_LEVEL, HEALTHY",
+        "SECOND_LEVEL, FAR",
         "SECOND_LEVEL, CUT_OFF",
         "CDI, HEALTHY",
+        "CDI, FAR",
         "CDI, CUT_OFF"
     })
     void no_read_is_older_than_the_commits_of_the_database(Stack stack, Link link) {

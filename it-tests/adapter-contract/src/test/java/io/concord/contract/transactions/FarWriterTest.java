@@ -6,6 +6,8 @@ import io.concord.contract.transactions.Shop.Form;
 import io.concord.contract.transactions.Shop.Manager;
 import io.concord.embedded.EmbeddedConcord;
 import io.concord.jcache.ConcordCachingProvider;
+import io.concord.spring.comparison.overlap.FarLink;
+import io.concord.spring.comparison.overlap.FarWriter;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Properties;
@@ -30,9 +32,8 @@ class FarWriterTest {
                 var writer = adapter.shop.apply(database, far);
                 var reader = adapter.shop.apply(database, near)) {
             database.insert(ID);
-            for (int i = 0; i < 24; i++) {
-                writer.changeCache(Form.EVICTS, ID, 0);
-            }
+            writer.changeCache(Form.EVICTS, ID, 0);
+            FarWriter.learnDistance(far);
             assertThat(reader.price(ID)).isZero();
             Consumer<Runnable> around = isNested ? body -> writer.within(Manager.DATABASE, body) : Runnable::run;
             link.holdsRequests = () -> database.committed(ID) == 7;

@@ -2,6 +2,8 @@ package io.concord.contract.transactions;
 
 import io.concord.embedded.EmbeddedConcord;
 import io.concord.jcache.ConcordCachingProvider;
+import io.concord.spring.comparison.overlap.FarLink;
+import io.concord.spring.comparison.overlap.FarWriter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -22,6 +24,8 @@ final class Shops implements AutoCloseable {
 
     enum Link {
         HEALTHY,
+        /** The instance is far from the leader, so its transactions use blocks. */
+        FAR,
         /** The instance reaches the store, and keeps its values there. */
         SHARING,
         /** The instance has {@code on-unavailable=rollback}, and reaches the store. */
@@ -33,9 +37,16 @@ final class Shops implements AutoCloseable {
     <S extends Shop> S start(Link link, BiFunction<Database, CacheManager, S> shop) {
         var settings = new Properties();
         settings.put("concord.client.preset", "local");
-        settings.put("concord.client.endpoints", link == Link.CUT_OFF ? refusingEndpoint() : store.address());
+        settings.put("concord.client.endpoints", switch (link) {
+ case CUT_OFF -> refusingEndpoint();
+ case FAR -> farEndpoint();
+ default -> store.address();
+ });
         if (link == Link.SHARING) {
             settings.put("concord.client.values", "shared");
+        } else if (link == Link.FAR) {
+            settings.put("concord.client.token", store.token());
+            settings.put("concord.client.timeout-millis", "30000");
         } else if (link != Link.HEALTHY) {
             settings.put("concord.client.on-unavailable", "rollback");
         }
@@ -45,9 +56,22 @@ final class Shops implements AutoCloseable {
         }
         var caches = new ConcordCachingProvider().getCacheManager(null, null, settings);
         open.push(caches);
+        if (link == Link.FAR) {
+ FarWriter.learnDistance(caches);
+}
         var started = shop.apply(database, caches);
         open.push(started);
         return started;
+    }
+
+    private String farEndpoint() {
+        try {
+            var link = new FarLink(store.endpoint());
+            open.push(link);
+            return link.endpoint();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Holds a port on which no server listens. */

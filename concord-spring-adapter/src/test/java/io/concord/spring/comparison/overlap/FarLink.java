@@ -1,29 +1,29 @@
-package io.concord.contract.transactions;
+package io.concord.spring.comparison.overlap;
 
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
+import java.time.Duration;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
-/** A network to a local server. It delays each answer by 25 ms, and holds back the requests while a condition is true. */
-final class FarLink implements AutoCloseable {
-    private static final long DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(25);
+/** A network to a local server. It delays each answer by 10 ms, and holds back the requests while a condition is true. */
+public final class FarLink implements AutoCloseable {
+    static final Duration DELAY = Duration.ofMillis(10);
 
-    volatile BooleanSupplier holdsRequests = () -> false;
+    public volatile BooleanSupplier holdsRequests = () -> false;
 
     private final ServerSocket listener = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
     private final Queue<Socket> sockets = new ConcurrentLinkedQueue<>();
     private final ExecutorService threads = Executors.newCachedThreadPool();
 
-    FarLink(String endpoint) throws IOException {
+    public FarLink(String endpoint) throws IOException {
         threads.submit(() -> {
             while (true) {
                 var client = listener.accept();
@@ -32,18 +32,26 @@ final class FarLink implements AutoCloseable {
                         InetAddress.getLoopbackAddress(), URI.create(endpoint).getPort());
                 sockets.add(server);
                 threads.submit(() -> forward(client, server, this::awaitRelease));
-                threads.submit(() -> forward(server, client, () -> LockSupport.parkNanos(DELAY_NANOS)));
+                threads.submit(() -> forward(server, client, FarLink::delay));
             }
         });
     }
 
-    String endpoint() {
+    public String endpoint() {
         return "http://127.0.0.1:" + listener.getLocalPort();
+    }
+
+    /** A thread can wake early, and one short round trip would make the writer near. */
+    private static void delay() {
+        long end = System.nanoTime() + DELAY.toNanos();
+        for (long left = DELAY.toNanos(); left > 0; left = end - System.nanoTime()) {
+            LockSupport.parkNanos(left);
+        }
     }
 
     private void awaitRelease() {
         while (holdsRequests.getAsBoolean() && !listener.isClosed()) {
-            LockSupport.parkNanos(DELAY_NANOS);
+            delay();
         }
     }
 
