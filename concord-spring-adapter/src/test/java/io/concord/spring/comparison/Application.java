@@ -1,6 +1,8 @@
 package io.concord.spring.comparison;
 
 import io.concord.spring.Container;
+import io.concord.spring.ConcordCacheManager;
+import io.concord.spring.comparison.overlap.Fleet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -9,7 +11,13 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
+import org.springframework.aop.Advisor;
+import org.springframework.aop.ClassFilter;
+import org.springframework.aop.MethodBeforeAdvice;
+import org.springframework.aop.support.ComposablePointcut;
+import org.springframework.aop.support.DefaultPointcutAdvisor;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.annotation.CachingConfigurer;
 import org.springframework.cache.annotation.EnableCaching;
@@ -59,7 +67,29 @@ final class Application implements AutoCloseable {
     enum Addition {
         NONE,
         DECORATOR,
-        INTERCEPTOR
+        INTERCEPTOR,
+        /** An aspect without an order, which therefore runs within the cache's advice. */
+        ASPECT
+    }
+
+    /** The body of a method, and the step that {@link Addition#ASPECT} runs before it. */
+    record Advised(Runnable aspect, Callable<?> body) implements Callable<Object> {
+        @Override
+        public Object call() throws Exception {
+            return body.call();
+        }
+    }
+
+    private static Advisor aspect() {
+        MethodBeforeAdvice advice = (method, arguments, target) -> {
+            for (var argument : arguments) {
+                if (argument instanceof Advised advised) {
+                    advised.aspect().run();
+                }
+            }
+        };
+        var pointcut = new ComposablePointcut((ClassFilter) type -> type.getSimpleName().equals("Shop"));
+        return new DefaultPointcutAdvisor(pointcut, advice);
     }
 
     static class OwnInterceptor {
@@ -104,12 +134,19 @@ final class Application implements AutoCloseable {
                     context.registerBean(OwnResolver.class, () -> new OwnResolver(new SimpleCacheResolver(used) {}));
                 }
             }
+            if (addition == Addition.ASPECT) {
+                context.registerBean(Advisor.class, Application::aspect, own -> own.setRole(BeanDefinition.ROLE_INFRASTRUCTURE));
+            }
             context.registerBean("shop", bean);
             context.registerBean(JtaTransactionManager.class, () -> transactions);
             context.registerBean("taskExecutor", Executor.class, () -> async::execute);
             context.refresh();
             instances.add(context);
         }
+    }
+
+    static List<ConcordCacheManager> managersOf(Fleet fleet) {
+        return fleet.managers().stream().map(manager -> ConcordCacheManager.builder(manager).build()).toList();
     }
 
     private static ExecutorService thread(String name) {

@@ -4,6 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.concord.embedded.ConcordTest;
+import io.concord.spring.comparison.Application.Addition;
+import io.concord.spring.comparison.Program.Filler;
+import io.concord.spring.comparison.overlap.Fleet;
+import io.concord.spring.comparison.overlap.Situation;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
 import io.concord.spring.comparison.LoadJudge.Verdict;
 import io.concord.spring.comparison.Program.Shape;
 import io.concord.spring.comparison.Program.Transaction;
@@ -43,6 +50,7 @@ class ComparisonTest {
     private static final Logger CAFFEINE_LOG = Logger.getLogger(Caffeine.class.getPackageName());
 
     private static final List<Expected> EXPECTED = new ArrayList<>();
+    private static final List<Expected> WITH_QUERIES = new ArrayList<>();
     private static Class<?> bean = Object.class;
 
     private record Expected(int number, Program program, List<Seen> uncached, List<Seen> caffeine) {}
@@ -51,19 +59,26 @@ class ComparisonTest {
     static void run_without_a_cache_and_with_caffeine(@TempDir Path folder) throws Exception {
         CAFFEINE_LOG.setLevel(Level.OFF);
         bean = Signature.compile(folder);
+        EXPECTED.addAll(expect(Addition.NONE, (number, program) -> program));
+        WITH_QUERIES.addAll(expect(Addition.ASPECT, (number, program) -> program.withQueries(number % 2 == 0 ? Filler.METHOD : Filler.ASPECT)));
+    }
+
+    private static List<Expected> expect(Addition addition, BiFunction<Integer, Program, Program> variant) throws Exception {
+        var all = new ArrayList<Expected>();
         var manager = IdealCaches.caffeine();
         var random = new Random(SEED);
-        try (var uncached = new Application(bean, List.of());
-                var caffeine = new Application(bean, List.of(manager, manager))) {
+        try (var uncached = new Application(bean, List.of(), true, addition);
+                var caffeine = new Application(bean, List.of(manager, manager), true, addition)) {
             for (int i = 0; i < PROGRAMS; i++) {
-                var program = Program.of(random, 2 * i + 1, Shape.SHORT);
-                EXPECTED.add(new Expected(
+                var program = variant.apply(i, Program.of(random, 2 * i + 1, Shape.SHORT));
+                all.add(new Expected(
                         i,
                         program,
                         new Run(uncached, program, false).start().get(),
                         new Run(caffeine, program, true).start().get()));
             }
         }
+        return all;
     }
 
     static Stream<Mode> modes() {
@@ -74,12 +89,33 @@ class ComparisonTest {
     @ParameterizedTest
     @MethodSource("modes")
     void results_exceptions_and_threads_agree(Mode mode) throws Exception {
+        compare(mode, new Application(bean, mode.managers()), EXPECTED, calls -> {});
+    }
+
+    @ParameterizedTest
+    @MethodSource("modes")
+    void they_agree_if_a_method_or_an_aspect_writes_the_user_into_the_key(Mode mode) throws Exception {
+        compare(mode, new Application(bean, mode.managers(), true, Addition.ASPECT), WITH_QUERIES, calls -> {});
+    }
+
+    @Test
+    @Tag("wide")
+    void they_agree_with_a_far_writer() throws Exception {
+        try (var fleet = new Fleet(Situation.FAR_WRITER, "local")) {
+            var managers = Application.managersOf(fleet);
+
+            compare(Mode.LOCAL, new Application(bean, managers.subList(0, 2)), EXPECTED, calls -> fleet.awaitMessagesOfWriter());
+        }
+    }
+
+    /** Runs the programs, and closes the application. */
+    private static void compare(Mode mode, Application concord, List<Expected> programs, Consumer<List<Seen>> afterRequest) throws Exception {
         var differences = new ArrayList<String>();
 
-        try (var concord = new Application(bean, mode.managers())) {
-            for (var expected : EXPECTED) {
+        try (concord) {
+            for (var expected : programs) {
                 var actual = new Run(concord, expected.program(), mode.sharesValues())
-                        .start()
+                        .start(afterRequest)
                         .get();
                 IntStream.range(0, actual.size())
 
@@ -106,10 +142,23 @@ class ComparisonTest {
     @ParameterizedTest
     @EnumSource(from = "UPDATES")
     void three_instances_load_at_most_a_tenth_more_than_ideal_caches(Shape shape) throws Exception {
+        countLoads(shape, new LoadJudge(bean));
+    }
+
+    @Test
+    @Tag("wide")
+    void a_far_writer_adds_no_load_after_its_announcements() throws Exception {
+        try (var fleet = new Fleet(Situation.FAR_WRITER, "local")) {
+            countLoads(Shape.UPDATES, new LoadJudge(bean, fleet));
+        }
+    }
+
+    /** Runs the programs, and closes the judge. */
+    private static void countLoads(Shape shape, LoadJudge judge) throws Exception {
         var random = new Random(SEED);
         var verdicts = new ArrayList<Verdict>();
 
-        try (var judge = new LoadJudge(bean)) {
+        try (judge) {
             for (int i = 0; i < PROGRAMS; i++) {
                 verdicts.add(judge.run(Program.of(random, 2 * i + 1, shape)));
             }
@@ -128,14 +177,14 @@ class ComparisonTest {
 
     @ParameterizedTest
     @EnumSource
-    void fast_hits_change_no_result_load_or_statistic(Application.Addition addition) throws Exception {
+    void fast_hits_change_no_result_load_or_statistic(Addition addition) throws Exception {
         assertThat(observe(true, addition))
                 .as("with -Drandom.seed=%d", SEED)
                 .containsExactlyElementsOf(observe(false, addition));
     }
 
     /** Uses one instance, because the loads of several depend on the timing of their messages. */
-    private static List<String> observe(boolean hasFastHits, Application.Addition addition) throws Exception {
+    private static List<String> observe(boolean hasFastHits, Addition addition) throws Exception {
         var manager = LoadJudge.recommended();
         var observed = new ArrayList<String>();
         var random = new Random(SEED);
@@ -187,6 +236,8 @@ class ComparisonTest {
                 && actual.result().matches("(Optional )?null");
         boolean repeated = index > 0
                 && repeats(actual, all.get(index - 1))
+                // Caffeine stores a result under the changed key, and Concord does not store it.
+                && !expected.program().changesKeyOf(all.get(index - 1).call())
                 && !expected.uncached().get(index - 1).rollbackOnly();
         return storable && hit && !ofPut && repeated && (mode.isLocal() || !followsLoadWithOldStamp(all, index))
                 ? "no hit"
@@ -234,7 +285,7 @@ class ComparisonTest {
 
     private static String report(String what, Expected expected, List<Seen> actual, int index) {
         var text = new StringBuilder("%s in program %d, key %s%n"
-                .formatted(what, expected.number(), expected.program().argument()));
+                .formatted(what, expected.number(), expected.program().describeKeys()));
         for (var seen : actual.subList(0, index + 1)) {
             var request = seen.request();
             text.append("  instance %d, transaction %s, commits %s: %s(%d)%s %.60s%n"

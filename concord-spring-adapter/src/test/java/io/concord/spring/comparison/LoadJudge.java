@@ -5,6 +5,7 @@ import io.concord.jcache.api.ResultPolicy;
 import io.concord.spring.CacheSettings;
 import io.concord.spring.ConcordCacheManager;
 import io.concord.spring.comparison.Run.Seen;
+import io.concord.spring.comparison.overlap.Fleet;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -21,15 +22,28 @@ final class LoadJudge implements AutoCloseable {
     private final Application concord;
 
     /** A further instance, which only receives evictions. */
-    private final ConcordCacheManager observer = recommended();
+    private final ConcordCacheManager observer;
 
-    private final List<LocalState> observed = opened(observer);
+    private final List<LocalState> observed;
+
+    private final Runnable afterRequest;
 
     /** @param hasEvicted whether an eviction or a put has left an instance of Concord */
     record Verdict(int loads, int idealLoads, boolean hasEvicted, List<String> results, List<String> idealResults) {}
 
     LoadJudge(Class<?> bean) {
-        var managers = Stream.generate(LoadJudge::recommended).limit(INSTANCES).toList();
+        this(bean, Stream.generate(LoadJudge::recommended).limit(INSTANCES).toList(), recommended(), () -> {});
+    }
+
+    /** Begins each request only after the writer's announcements have ended. */
+    LoadJudge(Class<?> bean, Fleet fleet) {
+        this(bean, Application.managersOf(fleet), ConcordCacheManager.builder(fleet.addInstance()).build(), fleet::awaitMessagesOfWriter);
+    }
+
+    private LoadJudge(Class<?> bean, List<ConcordCacheManager> managers, ConcordCacheManager observer, Runnable afterRequest) {
+        this.observer = observer;
+        this.afterRequest = afterRequest;
+        observed = opened(observer);
         ideal = new Application(bean, idealCaches.managers());
         concord = new Application(bean, managers);
         managers.forEach(LoadJudge::opened);
@@ -68,7 +82,7 @@ final class LoadJudge implements AutoCloseable {
                 .get();
         var before = versions();
         var actual = new Run(concord, program, true);
-        var seen = actual.start().get();
+        var seen = actual.start(calls -> afterRequest.run()).get();
         return new Verdict(actual.loads(), best.loads(), !versions().equals(before), results(seen), results(ofIdeal));
     }
 

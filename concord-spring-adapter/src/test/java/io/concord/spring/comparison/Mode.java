@@ -55,7 +55,7 @@ enum Mode {
     private CacheManager manager() {
         var properties = new Properties();
         for (var setting :
-                (settings + " timeout-millis=30000 serial-filter=" + Mode.class.getPackageName() + ".*").split(" ")) {
+                (settings + " timeout-millis=30000 serial-filter=" + Mode.class.getPackageName() + ".**").split(" ")) {
             var parts = setting.split("=");
             properties.setProperty("concord.client." + parts[0], parts[1]);
         }

@@ -2,7 +2,6 @@ package io.concord.spring.comparison;
 
 import static io.concord.spring.comparison.overlap.Overlap.pick;
 
-import io.concord.spring.ConcordCacheManager;
 import io.concord.spring.Container;
 import io.concord.spring.comparison.Program.Call;
 import io.concord.spring.comparison.Program.Transaction;
@@ -62,9 +61,7 @@ class OverlapComparisonTest {
         try (var fleet = new Fleet(situation, preset);
                 var application = new Application(
                         bean,
-                        fleet.managers().stream()
-                                .map(manager -> ConcordCacheManager.builder(manager).build())
-                                .toList())) {
+                        Application.managersOf(fleet))) {
             OverlapJudge.run(fleet, List.of(Fleet.WRITER, Fleet.READER), random -> Methods.of(random, application));
         }
     }

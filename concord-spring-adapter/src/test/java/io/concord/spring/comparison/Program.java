@@ -4,6 +4,7 @@ import static io.concord.spring.comparison.overlap.Overlap.pick;
 
 import io.concord.spring.comparison.Signature.Advice;
 import io.concord.spring.comparison.Signature.Returns;
+import io.concord.spring.comparison.overlap.Query;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -11,7 +12,15 @@ import java.util.Random;
 import java.util.function.Function;
 
 /** A random series of requests that read and update two rows. Each update evicts or replaces its cached result. */
-record Program(Argument argument, boolean unusualValues, long firstRow, List<Request> requests) {
+record Program(Argument argument, boolean unusualValues, long firstRow, List<Request> requests, Filler filler) {
+    /** The code that writes the current user into a {@link Query}, after the cache has used the query as a key. */
+    enum Filler {
+        /** The keys are those of the {@link Argument}. */
+        NONE,
+        METHOD,
+        ASPECT
+    }
+
     /** Who begins the transaction of a request. */
     enum Transaction {
         NONE,
@@ -30,7 +39,19 @@ record Program(Argument argument, boolean unusualValues, long firstRow, List<Req
      * @param careless whether the method changes its argument, and the caller the result
      * @param refreshes whether a read puts the unchanged row with {@code CachePut}
      */
-    record Call(Signature method, int id, int variant, long row, boolean late, boolean careless, boolean refreshes) {}
+    record Call(Signature method, int id, int variant, long row, boolean late, boolean careless, boolean refreshes) {
+        /** The only user who updates, and whose queries arrive complete. */
+        private static final String OWNER = "ann";
+
+        /** Returns whether the caller leaves the owner of its query empty. */
+        boolean omitsUser() {
+            return method.caching().reads() && (variant == 1 || careless);
+        }
+
+        String user() {
+            return omitsUser() ? List.of(OWNER, "bob", "eve").get(Math.floorMod(row, 3)) : OWNER;
+        }
+    }
 
     /** The kinds of programs. All but the first are for counting loads, and have only keys and values that Concord can compare. */
     enum Shape {
@@ -89,7 +110,27 @@ record Program(Argument argument, boolean unusualValues, long firstRow, List<Req
         }
         var arguments = isShort ? List.of(Argument.values()) : Argument.usual();
         boolean unusualValues = (isShort || !read.caching().canRefresh()) && random.nextBoolean();
-        return new Program(pick(random, arguments), unusualValues, random.nextLong(), requests);
+        return new Program(pick(random, arguments), unusualValues, random.nextLong(), requests, Filler.NONE);
+    }
+
+    /** Returns the same requests with queries as their keys. Each result then names its user. */
+    Program withQueries(Filler by) {
+        return new Program(argument, unusualValues, firstRow, requests, by);
+    }
+
+    Object keyOf(Call call) {
+        if (filler == Filler.NONE) {
+            return argument.of(call.id(), call.variant());
+        }
+        return call.omitsUser() ? new Query(call.id()) : new Query(call.id()).ownedBy(call.user());
+    }
+
+    String describeKeys() {
+        return filler == Filler.NONE ? argument.name() : "filled in by " + filler;
+    }
+
+    boolean changesKeyOf(Call call) {
+        return filler != Filler.NONE && call.omitsUser();
     }
 
     private static Transaction transaction(Random random, boolean mayWrite) {

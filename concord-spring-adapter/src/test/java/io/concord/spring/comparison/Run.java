@@ -2,14 +2,17 @@ package io.concord.spring.comparison;
 
 import io.concord.spring.Container;
 import io.concord.spring.comparison.Program.Call;
+import io.concord.spring.comparison.Program.Filler;
 import io.concord.spring.comparison.Program.Request;
 import io.concord.spring.comparison.Program.Transaction;
+import io.concord.spring.comparison.overlap.Query;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -139,18 +142,20 @@ final class Run {
     private Seen call(Request request, int instance, Call call) {
         var thread = new AtomicReference<>(HIT);
         var returned = new CompletableFuture<Boolean>();
-        var key = program.argument().of(call.id(), call.variant());
+        var key = program.keyOf(call);
         String result;
         boolean thrown = true;
         try {
-            var answer = application.invoke(instance, call, key, () -> {
+            Callable<?> method = () -> {
+ fillIn(Filler.METHOD, key, call);
                 thread.set(Thread.currentThread().getName() + (inTransaction() ? " in a transaction" : ""));
                 if (call.careless() && !sharesValues && call.method().caching().reads()) {
                     Graphs.spoil(key);
                 }
                 countLoad(request, call);
                 return body(call, returned);
-            });
+            };
+            var answer = application.invoke(instance, call, key, new Application.Advised(() -> fillIn(Filler.ASPECT, key, call), method));
             thrown = false;
             var pending = subscribe(answer);
             returned.complete(true);
@@ -169,6 +174,12 @@ final class Run {
                 && inTransaction()
                 && container.getRollbackOnly();
         return new Seen(request, call, result, thrown, String.valueOf(thread.get()), rollbackOnly);
+    }
+
+    private void fillIn(Filler place, Object key, Call call) {
+        if (place == program.filler() && key instanceof Query query) {
+            query.ownedBy(call.user());
+        }
     }
 
     /** Leaves out the read of a row that another instance is just updating: it may come before or after the eviction. */
@@ -218,7 +229,7 @@ final class Run {
             if (fate == 2) {
                 throw new IllegalArgumentException("row " + row);
             }
-            return fate < FIRST_VALUE ? Optional.empty() : Optional.of(Graphs.of(row, program.unusualValues()));
+            return fate < FIRST_VALUE ? Optional.empty() : Optional.of(result(call, row));
         };
         Supplier<CompletableFuture<Object>> future = () -> (call.late()
                         ? returned.thenApplyAsync(done -> value.get(), application.driver)
@@ -232,6 +243,11 @@ final class Run {
             case MONO -> Mono.fromFuture(future);
             case FLUX -> Mono.fromFuture(future).flatMapMany(found -> Flux.just(found, row));
         };
+    }
+
+    private Object result(Call call, long row) {
+        var graph = Graphs.of(row, program.unusualValues());
+        return program.filler() == Filler.NONE ? graph : new Graphs.Pair(call.user(), graph);
     }
 
     private boolean inTransaction() {

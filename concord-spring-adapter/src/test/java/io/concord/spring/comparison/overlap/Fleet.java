@@ -3,6 +3,7 @@ package io.concord.spring.comparison.overlap;
 import io.concord.embedded.EmbeddedConcord;
 import io.concord.jcache.ConcordCachingProvider;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
 import javax.cache.Cache;
@@ -22,10 +23,11 @@ public final class Fleet implements AutoCloseable {
     private final EmbeddedConcord store = EmbeddedConcord.start();
     private final FarLink ofWriter = new FarLink(store.endpoint());
     private final FarLink ofThird = new FarLink(store.endpoint());
+    private final List<CacheManager> open = new ArrayList<>();
     private final String preset;
     private final List<CacheManager> managers;
     private final Cache<Object, Object> sentSignals;
-    private final Cache<Object, Object> receivedSignals;
+    private final List<Cache<Object, Object>> receivedSignals;
 
     public Fleet(Situation situation, String preset) throws IOException {
         this.situation = situation;
@@ -35,12 +37,12 @@ public final class Fleet implements AutoCloseable {
                 start(store.endpoint()),
                 start(situation.delaysWriter() ? ofThird.endpoint() : store.endpoint()));
         sentSignals = FarWriter.signals(managers.get(WRITER));
-        receivedSignals = FarWriter.signals(managers.get(READER));
+        receivedSignals = managers.subList(READER, situation.delaysWriter() ? THIRD : THIRD + 1).stream().map(FarWriter::signals).toList();
         if (situation != Situation.NEAR_WRITER) {
             FarWriter.learnDistance(managers.get(WRITER));
         }
-        // The eviction waits until the reader has subscribed.
-        receivedSignals.remove("signal");
+        // The eviction waits until its instance has subscribed.
+        receivedSignals.forEach(signals -> signals.remove("signal"));
     }
 
     /** With {@code on-unavailable=miss}, a busy machine would cause further loads. */
@@ -53,7 +55,14 @@ public final class Fleet implements AutoCloseable {
         settings.put("concord.client.on-unavailable", "fail");
         settings.put("concord.client.serial-filter", "io.concord.spring.comparison.**");
         settings.put("concord.client.caches." + FarWriter.SIGNALS + ".preset", "local");
-        return new ConcordCachingProvider().getCacheManager(null, null, settings);
+        var manager = new ConcordCachingProvider().getCacheManager(null, null, settings);
+        open.add(manager);
+        return manager;
+    }
+
+    /** Starts a further healthy instance. */
+    public CacheManager addInstance() {
+        return start(store.endpoint());
     }
 
     /** Returns the managers by the numbers of their instances. */
@@ -61,10 +70,10 @@ public final class Fleet implements AutoCloseable {
         return managers;
     }
 
-    /** Returns when the reader has the messages that the writer has sent. The third instance does not delay this call. */
+    /** Returns when the healthy instances have the messages that the writer has sent. */
     public void awaitMessagesOfWriter() {
-        // Without a use, the reader would unsubscribe.
-        receivedSignals.get("signal");
+        // Without a use, an instance would unsubscribe.
+        receivedSignals.forEach(signals -> signals.get("signal"));
         for (int i = 0; i < ROUND_TRIPS; i++) {
             sentSignals.remove("signal");
         }
@@ -84,7 +93,7 @@ public final class Fleet implements AutoCloseable {
                 ofWriter;
                 ofThird) {
             silenceThird(false);
-            managers.forEach(CacheManager::close);
+            open.forEach(CacheManager::close);
         }
     }
 }
