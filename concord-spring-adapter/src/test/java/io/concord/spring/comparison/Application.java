@@ -1,7 +1,7 @@
 package io.concord.spring.comparison;
 
-import io.concord.spring.Container;
 import io.concord.spring.ConcordCacheManager;
+import io.concord.spring.Container;
 import io.concord.spring.comparison.overlap.Fleet;
 import java.util.ArrayList;
 import java.util.List;
@@ -88,7 +88,8 @@ final class Application implements AutoCloseable {
                 }
             }
         };
-        var pointcut = new ComposablePointcut((ClassFilter) type -> type.getSimpleName().equals("Shop"));
+        var pointcut = new ComposablePointcut(
+                (ClassFilter) type -> type.getSimpleName().equals("Shop"));
         return new DefaultPointcutAdvisor(pointcut, advice);
     }
 
@@ -135,7 +136,8 @@ final class Application implements AutoCloseable {
                 }
             }
             if (addition == Addition.ASPECT) {
-                context.registerBean(Advisor.class, Application::aspect, own -> own.setRole(BeanDefinition.ROLE_INFRASTRUCTURE));
+                context.registerBean(
+                        Advisor.class, Application::aspect, own -> own.setRole(BeanDefinition.ROLE_INFRASTRUCTURE));
             }
             context.registerBean("shop", bean);
             context.registerBean(JtaTransactionManager.class, () -> transactions);
@@ -146,7 +148,9 @@ final class Application implements AutoCloseable {
     }
 
     static List<ConcordCacheManager> managersOf(Fleet fleet) {
-        return fleet.managers().stream().map(manager -> ConcordCacheManager.builder(manager).build()).toList();
+        return fleet.managers().stream()
+                .map(manager -> ConcordCacheManager.builder(manager).build())
+                .toList();
     }
 
     private static ExecutorService thread(String name) {

@@ -5,21 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.concord.embedded.ConcordTest;
 import io.concord.spring.comparison.Application.Addition;
-import io.concord.spring.comparison.Program.Filler;
-import io.concord.spring.comparison.overlap.Fleet;
-import io.concord.spring.comparison.overlap.Situation;
-import java.util.function.BiFunction;
-import java.util.function.Consumer;
-import org.junit.jupiter.api.Test;
 import io.concord.spring.comparison.LoadJudge.Verdict;
+import io.concord.spring.comparison.Program.Filler;
 import io.concord.spring.comparison.Program.Shape;
 import io.concord.spring.comparison.Program.Transaction;
 import io.concord.spring.comparison.Run.Seen;
+import io.concord.spring.comparison.overlap.Fleet;
+import io.concord.spring.comparison.overlap.Situation;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.IntStream;
@@ -28,6 +27,7 @@ import javax.cache.management.CacheStatisticsMXBean;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -60,10 +60,13 @@ class ComparisonTest {
         CAFFEINE_LOG.setLevel(Level.OFF);
         bean = Signature.compile(folder);
         EXPECTED.addAll(expect(Addition.NONE, (number, program) -> program));
-        WITH_QUERIES.addAll(expect(Addition.ASPECT, (number, program) -> program.withQueries(number % 2 == 0 ? Filler.METHOD : Filler.ASPECT)));
+        WITH_QUERIES.addAll(expect(
+                Addition.ASPECT,
+                (number, program) -> program.withQueries(number % 2 == 0 ? Filler.METHOD : Filler.ASPECT)));
     }
 
-    private static List<Expected> expect(Addition addition, BiFunction<Integer, Program, Program> variant) throws Exception {
+    private static List<Expected> expect(Addition addition, BiFunction<Integer, Program, Program> variant)
+            throws Exception {
         var all = new ArrayList<Expected>();
         var manager = IdealCaches.caffeine();
         var random = new Random(SEED);
@@ -104,12 +107,18 @@ class ComparisonTest {
         try (var fleet = new Fleet(Situation.FAR_WRITER, "local")) {
             var managers = Application.managersOf(fleet);
 
-            compare(Mode.LOCAL, new Application(bean, managers.subList(0, 2)), EXPECTED, calls -> fleet.awaitMessagesOfWriter());
+            compare(
+                    Mode.LOCAL,
+                    new Application(bean, managers.subList(0, 2)),
+                    EXPECTED,
+                    calls -> fleet.awaitMessagesOfWriter());
         }
     }
 
     /** Runs the programs, and closes the application. */
-    private static void compare(Mode mode, Application concord, List<Expected> programs, Consumer<List<Seen>> afterRequest) throws Exception {
+    private static void compare(
+            Mode mode, Application concord, List<Expected> programs, Consumer<List<Seen>> afterRequest)
+            throws Exception {
         var differences = new ArrayList<String>();
 
         try (concord) {

@@ -37,10 +37,15 @@ final class LoadJudge implements AutoCloseable {
 
     /** Begins each request only after the writer's announcements have ended. */
     LoadJudge(Class<?> bean, Fleet fleet) {
-        this(bean, Application.managersOf(fleet), ConcordCacheManager.builder(fleet.addInstance()).build(), fleet::awaitMessagesOfWriter);
+        this(
+                bean,
+                Application.managersOf(fleet),
+                ConcordCacheManager.builder(fleet.addInstance()).build(),
+                fleet::awaitMessagesOfWriter);
     }
 
-    private LoadJudge(Class<?> bean, List<ConcordCacheManager> managers, ConcordCacheManager observer, Runnable afterRequest) {
+    private LoadJudge(
+            Class<?> bean, List<ConcordCacheManager> managers, ConcordCacheManager observer, Runnable afterRequest) {
         this.observer = observer;
         this.afterRequest = afterRequest;
         observed = opened(observer);

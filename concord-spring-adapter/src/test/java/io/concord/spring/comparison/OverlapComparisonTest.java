@@ -59,20 +59,23 @@ class OverlapComparisonTest {
 
     private static void compare(Situation situation, String preset) throws IOException {
         try (var fleet = new Fleet(situation, preset);
-                var application = new Application(
-                        bean,
-                        Application.managersOf(fleet))) {
+                var application = new Application(bean, Application.managersOf(fleet))) {
             OverlapJudge.run(fleet, List.of(Fleet.WRITER, Fleet.READER), random -> Methods.of(random, application));
         }
     }
 
-    private record Methods(Application application, Signature read, Signature update, Transaction transaction, Argument argument)
+    private record Methods(
+            Application application, Signature read, Signature update, Transaction transaction, Argument argument)
             implements Subject {
         static Methods of(Random random, Application application) {
             var caching = random.nextBoolean()
                     ? Caching.READ_SYNC
                     : pick(random, List.of(Caching.READ, Caching.READ_TWO, Caching.READ_UNLESS));
-            var read = pick(random, Signature.ALL.stream().filter(method -> method.caching() == caching).toList());
+            var read = pick(
+                    random,
+                    Signature.ALL.stream()
+                            .filter(method -> method.caching() == caching)
+                            .toList());
             var transaction = pick(random, List.of(Transaction.NONE, Transaction.SPRING, Transaction.CONTAINER));
             var update = new Signature(
                     Returns.OBJECT,
@@ -93,7 +96,8 @@ class OverlapComparisonTest {
 
         @Override
         public @Nullable Object read(int instance, Object key, UnaryOperator<Object> load) {
-            var result = Run.subscribe(invoke(instance, read, key, () -> wrapped(load.apply(key)))).join();
+            var result = Run.subscribe(invoke(instance, read, key, () -> wrapped(load.apply(key))))
+                    .join();
             if (result instanceof Optional<?> optional) {
                 return optional.orElseThrow();
             }
@@ -118,7 +122,8 @@ class OverlapComparisonTest {
                 return "updated";
             });
             switch (transaction) {
-                case SPRING -> new TransactionTemplate(application.transactions).executeWithoutResult(status -> call.run());
+                case SPRING ->
+                    new TransactionTemplate(application.transactions).executeWithoutResult(status -> call.run());
                 case CONTAINER -> {
                     application.container.begin();
                     call.run();

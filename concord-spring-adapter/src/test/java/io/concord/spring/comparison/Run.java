@@ -147,7 +147,7 @@ final class Run {
         boolean thrown = true;
         try {
             Callable<?> method = () -> {
- fillIn(Filler.METHOD, key, call);
+                fillIn(Filler.METHOD, key, call);
                 thread.set(Thread.currentThread().getName() + (inTransaction() ? " in a transaction" : ""));
                 if (call.careless() && !sharesValues && call.method().caching().reads()) {
                     Graphs.spoil(key);
@@ -155,7 +155,8 @@ final class Run {
                 countLoad(request, call);
                 return body(call, returned);
             };
-            var answer = application.invoke(instance, call, key, new Application.Advised(() -> fillIn(Filler.ASPECT, key, call), method));
+            var answer = application.invoke(
+                    instance, call, key, new Application.Advised(() -> fillIn(Filler.ASPECT, key, call), method));
             thrown = false;
             var pending = subscribe(answer);
             returned.complete(true);

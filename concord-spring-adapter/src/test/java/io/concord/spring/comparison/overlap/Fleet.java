@@ -37,7 +37,9 @@ public final class Fleet implements AutoCloseable {
                 start(store.endpoint()),
                 start(situation.delaysWriter() ? ofThird.endpoint() : store.endpoint()));
         sentSignals = FarWriter.signals(managers.get(WRITER));
-        receivedSignals = managers.subList(READER, situation.delaysWriter() ? THIRD : THIRD + 1).stream().map(FarWriter::signals).toList();
+        receivedSignals = managers.subList(READER, situation.delaysWriter() ? THIRD : THIRD + 1).stream()
+                .map(FarWriter::signals)
+                .toList();
         if (situation != Situation.NEAR_WRITER) {
             FarWriter.learnDistance(managers.get(WRITER));
         }

@@ -35,7 +35,10 @@ public record Overlap(int id, Map<Phase, List<Visit>> visits, int slowInstance, 
         @Override
         public String toString() {
             return "%d callers in the %s with a %s key"
-                    .formatted(callers, List.of("writer", "reader", "third instance").get(instance), key);
+                    .formatted(
+                            callers,
+                            List.of("writer", "reader", "third instance").get(instance),
+                            key);
         }
     }
 
@@ -49,7 +52,11 @@ public record Overlap(int id, Map<Phase, List<Visit>> visits, int slowInstance, 
                             .limit(2 + random.nextInt(2))
                             .toList());
         }
-        return new Overlap(id, visits, pick(random, instances), pick(random, List.of(Phase.BEFORE, Phase.COMMITTING, Phase.COMMITTED)));
+        return new Overlap(
+                id,
+                visits,
+                pick(random, instances),
+                pick(random, List.of(Phase.BEFORE, Phase.COMMITTING, Phase.COMMITTED)));
     }
 
     private static Key key(Random random) {

@@ -164,7 +164,11 @@ final class OverlapRun {
             return row;
         });
         if (loads > loadsOfCaffeine) {
-            note(Rule.NEEDLESS_LOADS, phase, visit, "made it %d loads outside the announcement; Caffeine has %d".formatted(loads, loadsOfCaffeine));
+            note(
+                    Rule.NEEDLESS_LOADS,
+                    phase,
+                    visit,
+                    "made it %d loads outside the announcement; Caffeine has %d".formatted(loads, loadsOfCaffeine));
         }
     }
 
@@ -179,11 +183,15 @@ final class OverlapRun {
     /** No cache can answer these callers, so their loads do not count. */
     private void visitWithQueries(Phase phase, Visit visit) {
         var crowd = new Crowd();
-        var users = IntStream.range(0, visit.callers()).mapToObj(i -> phase + " user " + i).toList();
+        var users = IntStream.range(0, visit.callers())
+                .mapToObj(i -> phase + " user " + i)
+                .toList();
         users.forEach(user -> crowd.add(() -> query(crowd, visit, user)));
         var results = finish(crowd);
 
-        var expected = users.stream().map(user -> new Query(program.id()).ownedBy(user).toString()).toList();
+        var expected = users.stream()
+                .map(user -> new Query(program.id()).ownedBy(user).toString())
+                .toList();
         if (!results.equals(expected)) {
             note(Rule.RESULT_OF_ANOTHER_USER, phase, visit, "got " + results + " instead of " + expected);
         }
@@ -209,6 +217,8 @@ final class OverlapRun {
     }
 
     private void note(Rule rule, Phase phase, Visit visit, String what) {
-        faults.add(new Fault(rule, "%s in program %d (%s), phase %s: %s %s".formatted(rule, program.id(), subject, phase, visit, what)));
+        faults.add(new Fault(
+                rule,
+                "%s in program %d (%s), phase %s: %s %s".formatted(rule, program.id(), subject, phase, visit, what)));
     }
 }

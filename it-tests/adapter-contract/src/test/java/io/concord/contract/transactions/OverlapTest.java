@@ -7,10 +7,15 @@ import io.concord.contract.Instance;
 import io.concord.contract.transactions.Shop.Form;
 import io.concord.spring.comparison.overlap.Fleet;
 import io.concord.spring.comparison.overlap.OverlapJudge;
+import io.concord.spring.comparison.overlap.Query;
 import io.concord.spring.comparison.overlap.Situation;
 import io.concord.spring.comparison.overlap.Subject;
 import java.io.IOException;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
@@ -21,9 +26,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("random")
 @Tag("wide")
 class OverlapTest {
-    /** Each adapter runs a loader on the thread of its caller. */
-    private static final ThreadLocal<@Nullable UnaryOperator<Object>> LOAD = new ThreadLocal<>();
-
     @ParameterizedTest
     @CsvSource({
         "SPRING, SPRING, SLOW_THIRD, local",
@@ -43,19 +45,39 @@ class OverlapTest {
     })
     void callers_get_their_own_current_results_with_the_loads_of_caffeine(
             Adapter writing, Binding reading, Situation situation, String preset) throws IOException {
-        Binding.Loader loader = key -> requireNonNull(LOAD.get()).apply(key);
+        var loader = new Loads();
         try (var fleet = new Fleet(situation, preset);
                 var database = new Database();
                 var writer = writing.shop.apply(database, fleet.managers().get(Fleet.WRITER));
                 var reader = reading.open(fleet.managers().get(Fleet.READER), loader);
                 var third = reading.open(fleet.managers().get(Fleet.THIRD), loader)) {
-            var prices = new Prices(database, writer, reading, reader, third);
+            var prices = new Prices(database, writer, reading, List.of(reader, third), loader);
 
             OverlapJudge.run(fleet, List.of(Fleet.READER), random -> prices);
         }
     }
 
-    private record Prices(Database database, Shop writer, Binding binding, Instance reader, Instance third)
+    /** Finds a caller's load by its key, because Quarkus can run a loader on another thread. The latest load of a fixed key counts. */
+    private static final class Loads implements Binding.Loader {
+        private final Map<Object, UnaryOperator<Object>> ofQueries =
+                Collections.synchronizedMap(new IdentityHashMap<>());
+        private final Map<Object, UnaryOperator<Object>> ofFixedKeys = new ConcurrentHashMap<>();
+
+        void expect(Object key, UnaryOperator<Object> load) {
+            mapFor(key).put(key, load);
+        }
+
+        @Override
+        public Object load(Object key) {
+            return requireNonNull(mapFor(key).get(key)).apply(key);
+        }
+
+        private Map<Object, UnaryOperator<Object>> mapFor(Object key) {
+            return key instanceof Query ? ofQueries : ofFixedKeys;
+        }
+    }
+
+    private record Prices(Database database, Shop writer, Binding binding, List<Instance> readers, Loads loads)
             implements Subject {
         @Override
         public boolean isSync() {
@@ -69,8 +91,8 @@ class OverlapTest {
 
         @Override
         public @Nullable Object read(int instance, Object key, UnaryOperator<Object> load) {
-            LOAD.set(load);
-            return (instance == Fleet.THIRD ? third : reader).read(key);
+            loads.expect(key, load);
+            return readers.get(instance - Fleet.READER).read(key);
         }
 
         @Override

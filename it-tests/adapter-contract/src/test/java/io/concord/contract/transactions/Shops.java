@@ -37,11 +37,13 @@ final class Shops implements AutoCloseable {
     <S extends Shop> S start(Link link, BiFunction<Database, CacheManager, S> shop) {
         var settings = new Properties();
         settings.put("concord.client.preset", "local");
-        settings.put("concord.client.endpoints", switch (link) {
- case CUT_OFF -> refusingEndpoint();
- case FAR -> farEndpoint();
- default -> store.address();
- });
+        settings.put(
+                "concord.client.endpoints",
+                switch (link) {
+                    case CUT_OFF -> refusingEndpoint();
+                    case FAR -> farEndpoint();
+                    default -> store.address();
+                });
         if (link == Link.SHARING) {
             settings.put("concord.client.values", "shared");
         } else if (link == Link.FAR) {
@@ -57,8 +59,8 @@ final class Shops implements AutoCloseable {
         var caches = new ConcordCachingProvider().getCacheManager(null, null, settings);
         open.push(caches);
         if (link == Link.FAR) {
- FarWriter.learnDistance(caches);
-}
+            FarWriter.learnDistance(caches);
+        }
         var started = shop.apply(database, caches);
         open.push(started);
         return started;
