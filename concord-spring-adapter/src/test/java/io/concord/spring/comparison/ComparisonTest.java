@@ -107,11 +107,7 @@ class ComparisonTest {
         try (var fleet = new Fleet(Situation.FAR_WRITER, "local")) {
             var managers = Application.managersOf(fleet);
 
-            compare(
-                    Mode.LOCAL,
-                    new Application(bean, managers.subList(0, 2)),
-                    EXPECTED,
-                    calls -> fleet.awaitMessagesOfWriter());
+            compare(Mode.LOCAL, new Application(bean, managers.subList(0, 2)), EXPECTED, Run.awaitingWriterOf(fleet));
         }
     }
 

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Properties;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Runs programs in three instances with the recommended settings, and in three with {@link IdealCaches}. */
@@ -26,13 +27,13 @@ final class LoadJudge implements AutoCloseable {
 
     private final List<LocalState> observed;
 
-    private final Runnable afterRequest;
+    private final Consumer<List<Seen>> afterRequest;
 
     /** @param hasEvicted whether an eviction or a put has left an instance of Concord */
     record Verdict(int loads, int idealLoads, boolean hasEvicted, List<String> results, List<String> idealResults) {}
 
     LoadJudge(Class<?> bean) {
-        this(bean, Stream.generate(LoadJudge::recommended).limit(INSTANCES).toList(), recommended(), () -> {});
+        this(bean, Stream.generate(LoadJudge::recommended).limit(INSTANCES).toList(), recommended(), calls -> {});
     }
 
     /** Begins each request only after the writer's announcements have ended. */
@@ -41,11 +42,14 @@ final class LoadJudge implements AutoCloseable {
                 bean,
                 Application.managersOf(fleet),
                 ConcordCacheManager.builder(fleet.addInstance()).build(),
-                fleet::awaitMessagesOfWriter);
+                Run.awaitingWriterOf(fleet));
     }
 
     private LoadJudge(
-            Class<?> bean, List<ConcordCacheManager> managers, ConcordCacheManager observer, Runnable afterRequest) {
+            Class<?> bean,
+            List<ConcordCacheManager> managers,
+            ConcordCacheManager observer,
+            Consumer<List<Seen>> afterRequest) {
         this.observer = observer;
         this.afterRequest = afterRequest;
         observed = opened(observer);
@@ -87,7 +91,7 @@ final class LoadJudge implements AutoCloseable {
                 .get();
         var before = versions();
         var actual = new Run(concord, program, true);
-        var seen = actual.start(calls -> afterRequest.run()).get();
+        var seen = actual.start(afterRequest).get();
         return new Verdict(actual.loads(), best.loads(), !versions().equals(before), results(seen), results(ofIdeal));
     }
 

@@ -52,7 +52,7 @@ class OverlapComparisonTest {
 
     @Tag("wide")
     @ParameterizedTest
-    @CsvSource({"FAR_WRITER, local", "DEAD_THIRD, local", "SLOW_THIRD, shared"})
+    @CsvSource({"FAR_WRITER, local", "DEAD_THIRD, local", "FAR_WRITER, shared"})
     void the_same_holds_in_the_slower_situations(Situation situation, String preset) throws IOException {
         compare(situation, preset);
     }

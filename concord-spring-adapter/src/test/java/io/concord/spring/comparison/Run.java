@@ -5,6 +5,7 @@ import io.concord.spring.comparison.Program.Call;
 import io.concord.spring.comparison.Program.Filler;
 import io.concord.spring.comparison.Program.Request;
 import io.concord.spring.comparison.Program.Transaction;
+import io.concord.spring.comparison.overlap.Fleet;
 import io.concord.spring.comparison.overlap.Query;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
@@ -91,6 +92,15 @@ final class Run {
                     return seen;
                 },
                 application.caller);
+    }
+
+    /** Returns a step for the end of each request, which waits until the announcements of the fleet's writer have ended. */
+    static Consumer<List<Seen>> awaitingWriterOf(Fleet fleet) {
+        return calls -> {
+            if (calls.get(0).request().instance() == Fleet.WRITER) {
+                fleet.awaitMessagesOfWriter();
+            }
+        };
     }
 
     /** Returns how many reads have run their method for a result that every kind of method caches. */

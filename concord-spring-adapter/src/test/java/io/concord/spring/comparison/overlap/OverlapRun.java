@@ -34,12 +34,12 @@ final class OverlapRun {
     private final CompletableFuture<Boolean> returned = new CompletableFuture<>();
 
     /** Has the row for each instance that would have it with Caffeine. */
-    private final Cache<Integer, String> caffeine = Caffeine.newBuilder().build();
+    private final Cache<Integer, String> caffeine =
+            Caffeine.newBuilder().recordStats().build();
 
     private volatile String row = OLD;
     private Crowd slow = new Crowd();
     private int loads;
-    private int loadsOfCaffeine;
 
     enum Rule {
         STALE_VALUE,
@@ -159,10 +159,8 @@ final class OverlapRun {
 
     private void countLoads(Phase phase, Visit visit, Crowd crowd) {
         loads += crowd.loads();
-        var unused = caffeine.get(visit.instance(), instance -> {
-            loadsOfCaffeine++;
-            return row;
-        });
+        var unused = caffeine.get(visit.instance(), instance -> row);
+        long loadsOfCaffeine = caffeine.stats().loadCount();
         if (loads > loadsOfCaffeine) {
             note(
                     Rule.NEEDLESS_LOADS,

@@ -1,6 +1,7 @@
 package io.concord.spring.comparison.overlap;
 
-/** The distance of the writer from the leader, and the state of a third instance during each update. */
+/** The distance of the writer from the leader, and the state of a third instance during each update. Only with local values
+ * does a writer wait for the third instance. */
 public enum Situation {
     NEAR_WRITER,
     FAR_WRITER,
