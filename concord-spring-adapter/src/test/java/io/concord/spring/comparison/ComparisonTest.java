@@ -241,8 +241,8 @@ class ComparisonTest {
                 && actual.result().matches("(Optional )?null");
         boolean repeated = index > 0
                 && repeats(actual, all.get(index - 1))
-                // Caffeine stores a result under the changed key, and Concord does not store it.
-                && !expected.program().changesKeyOf(all.get(index - 1).call())
+                // Concord stores no result whose key has changed during its load.
+                && !expected.program().changesKeyOf(all.get(index - 1).call(), mode.sharesValues())
                 && !expected.uncached().get(index - 1).rollbackOnly();
         return storable && hit && !ofPut && repeated && (mode.isLocal() || !followsLoadWithOldStamp(all, index))
                 ? "no hit"

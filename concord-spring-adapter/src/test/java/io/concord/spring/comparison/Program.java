@@ -129,8 +129,14 @@ record Program(Argument argument, boolean unusualValues, long firstRow, List<Req
         return filler == Filler.NONE ? argument.name() : "filled in by " + filler;
     }
 
-    boolean changesKeyOf(Call call) {
-        return filler != Filler.NONE && call.omitsUser();
+    /** Returns whether the key of a read changes during its load. */
+    boolean changesKeyOf(Call call, boolean sharesValues) {
+        if (filler != Filler.NONE) {
+            return call.omitsUser();
+        }
+        var spoiled = keyOf(call);
+        Graphs.spoil(spoiled);
+        return call.careless() && !sharesValues && !Description.of(spoiled).equals(Description.of(keyOf(call)));
     }
 
     private static Transaction transaction(Random random, boolean mayWrite) {
