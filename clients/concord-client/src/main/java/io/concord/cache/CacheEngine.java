@@ -120,13 +120,22 @@ public final class CacheEngine {
     /** Reads entries from the cluster by keys that the adapter has already encoded, and loads the missing ones. */
     public interface EntryLoads {
         <K, V> CompletionStage<Map<K, V>> getAll(Map<K, Key> names, @Nullable Type resultType, BulkRead<K, V> read);
+
+        /** For the adapter's own loads: returns whether a key has changed since it got this name, and logs that once. */
+        boolean hasKeyChanged(Object key, Key name);
     }
 
     /** Returns the entrance for an adapter that sends its changes itself. The integration must have no loader. */
     public EntryLoads entryLoads(ResultPolicy policy, Integration integration) {
         var cluster = new ClusterBackend(cache, integration, "", localCaches.stamps(), Retention.NONE);
-        var loads = new Loads(new CacheState(cluster, policy, evictionRetries));
+        var state = new CacheState(cluster, policy, evictionRetries);
+        var loads = new Loads(state);
         return new EntryLoads() {
+            @Override
+            public boolean hasKeyChanged(Object key, Key name) {
+                return state.hasKeyChanged(slot(cluster, key, name, null, cluster.steps()), policy);
+            }
+
             @Override
             public <K, V> CompletionStage<Map<K, V>> getAll(
                     Map<K, Key> names, @Nullable Type resultType, BulkRead<K, V> read) {
@@ -138,8 +147,13 @@ public final class CacheEngine {
     private static <K> Map<K, EntrySlot> slots(
             ClusterBackend cluster, Map<K, Key> names, @Nullable Type resultType, Caller caller) {
         var slots = new HashMap<K, EntrySlot>();
-        names.forEach((key, name) -> slots.put(key, new SharedSlot(cluster, key, name, caller, resultType, false)));
+        names.forEach((key, name) -> slots.put(key, slot(cluster, key, name, resultType, caller)));
         return slots;
+    }
+
+    private static EntrySlot slot(
+            ClusterBackend cluster, Object key, Key name, @Nullable Type resultType, Caller caller) {
+        return new SharedSlot(cluster, key, name, caller, resultType, false);
     }
 
     private @Nullable LocalBackend localEntries(ClusterBackend cluster, ResultMode mode, LocalBackend.Times times) {
