@@ -5,11 +5,13 @@ import io.concord.jcache.api.ResultPolicy;
 import io.concord.spring.CacheSettings;
 import io.concord.spring.ConcordCacheManager;
 import io.concord.spring.comparison.Run.Seen;
+import io.concord.spring.comparison.overlap.Fleet;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Properties;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Runs programs in three instances with the recommended settings, and in three with {@link IdealCaches}. */
@@ -21,15 +23,36 @@ final class LoadJudge implements AutoCloseable {
     private final Application concord;
 
     /** A further instance, which only receives evictions. */
-    private final ConcordCacheManager observer = recommended();
+    private final ConcordCacheManager observer;
 
-    private final List<LocalState> observed = opened(observer);
+    private final List<LocalState> observed;
+
+    private final Consumer<List<Seen>> afterRequest;
 
     /** @param hasEvicted whether an eviction or a put has left an instance of Concord */
     record Verdict(int loads, int idealLoads, boolean hasEvicted, List<String> results, List<String> idealResults) {}
 
     LoadJudge(Class<?> bean) {
-        var managers = Stream.generate(LoadJudge::recommended).limit(INSTANCES).toList();
+        this(bean, Stream.generate(LoadJudge::recommended).limit(INSTANCES).toList(), recommended(), calls -> {});
+    }
+
+    /** Begins each request only after the writer's announcements have ended. */
+    LoadJudge(Class<?> bean, Fleet fleet) {
+        this(
+                bean,
+                Application.managersOf(fleet),
+                ConcordCacheManager.builder(fleet.addInstance()).build(),
+                Run.awaitingWriterOf(fleet));
+    }
+
+    private LoadJudge(
+            Class<?> bean,
+            List<ConcordCacheManager> managers,
+            ConcordCacheManager observer,
+            Consumer<List<Seen>> afterRequest) {
+        this.observer = observer;
+        this.afterRequest = afterRequest;
+        observed = opened(observer);
         ideal = new Application(bean, idealCaches.managers());
         concord = new Application(bean, managers);
         managers.forEach(LoadJudge::opened);
@@ -68,7 +91,7 @@ final class LoadJudge implements AutoCloseable {
                 .get();
         var before = versions();
         var actual = new Run(concord, program, true);
-        var seen = actual.start().get();
+        var seen = actual.start(afterRequest).get();
         return new Verdict(actual.loads(), best.loads(), !versions().equals(before), results(seen), results(ofIdeal));
     }
 

@@ -2,14 +2,18 @@ package io.concord.spring.comparison;
 
 import io.concord.spring.Container;
 import io.concord.spring.comparison.Program.Call;
+import io.concord.spring.comparison.Program.Filler;
 import io.concord.spring.comparison.Program.Request;
 import io.concord.spring.comparison.Program.Transaction;
+import io.concord.spring.comparison.overlap.Fleet;
+import io.concord.spring.comparison.overlap.Query;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -90,6 +94,15 @@ final class Run {
                 application.caller);
     }
 
+    /** Returns a step for the end of each request, which waits until the announcements of the fleet's writer have ended. */
+    static Consumer<List<Seen>> awaitingWriterOf(Fleet fleet) {
+        return calls -> {
+            if (calls.get(0).request().instance() == Fleet.WRITER) {
+                fleet.awaitMessagesOfWriter();
+            }
+        };
+    }
+
     /** Returns how many reads have run their method for a result that every kind of method caches. */
     int loads() {
         return loads.get();
@@ -139,18 +152,21 @@ final class Run {
     private Seen call(Request request, int instance, Call call) {
         var thread = new AtomicReference<>(HIT);
         var returned = new CompletableFuture<Boolean>();
-        var key = program.argument().of(call.id(), call.variant());
+        var key = program.keyOf(call);
         String result;
         boolean thrown = true;
         try {
-            var answer = application.invoke(instance, call, key, () -> {
+            Callable<?> method = () -> {
+                fillIn(Filler.METHOD, key, call);
                 thread.set(Thread.currentThread().getName() + (inTransaction() ? " in a transaction" : ""));
                 if (call.careless() && !sharesValues && call.method().caching().reads()) {
                     Graphs.spoil(key);
                 }
                 countLoad(request, call);
                 return body(call, returned);
-            });
+            };
+            var answer = application.invoke(
+                    instance, call, key, new Application.Advised(() -> fillIn(Filler.ASPECT, key, call), method));
             thrown = false;
             var pending = subscribe(answer);
             returned.complete(true);
@@ -171,6 +187,12 @@ final class Run {
         return new Seen(request, call, result, thrown, String.valueOf(thread.get()), rollbackOnly);
     }
 
+    private void fillIn(Filler place, Object key, Call call) {
+        if (place == program.filler() && key instanceof Query query) {
+            query.ownedBy(call.user());
+        }
+    }
+
     /** Leaves out the read of a row that another instance is just updating: it may come before or after the eviction. */
     private void countLoad(Request request, Call call) {
         var first = request.calls().get(0);
@@ -187,7 +209,7 @@ final class Run {
         return Math.floorMod(row, 20);
     }
 
-    private static CompletableFuture<?> subscribe(@Nullable Object answer) {
+    static CompletableFuture<?> subscribe(@Nullable Object answer) {
         if (answer instanceof Flux<?> flux) {
             return flux.collectList().toFuture();
         }
@@ -218,7 +240,7 @@ final class Run {
             if (fate == 2) {
                 throw new IllegalArgumentException("row " + row);
             }
-            return fate < FIRST_VALUE ? Optional.empty() : Optional.of(Graphs.of(row, program.unusualValues()));
+            return fate < FIRST_VALUE ? Optional.empty() : Optional.of(result(call, row));
         };
         Supplier<CompletableFuture<Object>> future = () -> (call.late()
                         ? returned.thenApplyAsync(done -> value.get(), application.driver)
@@ -232,6 +254,11 @@ final class Run {
             case MONO -> Mono.fromFuture(future);
             case FLUX -> Mono.fromFuture(future).flatMapMany(found -> Flux.just(found, row));
         };
+    }
+
+    private Object result(Call call, long row) {
+        var graph = Graphs.of(row, program.unusualValues());
+        return program.filler() == Filler.NONE ? graph : new Graphs.Pair(call.user(), graph);
     }
 
     private boolean inTransaction() {
