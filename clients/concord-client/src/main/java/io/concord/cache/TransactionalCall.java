@@ -193,8 +193,7 @@ public record TransactionalCall(
             return put(slot, value, Set.of(), stamp);
         }
         removeAtRollback(transaction, slot.scope());
-        // It removes only an existing entry. Otherwise the late loads of a popular key would invalidate each other for
-        // ever.
+        // It removes only an existing entry, or the late loads of a popular key would invalidate each other for ever.
         return cache.changeOrPostpone(
                 slot.scope(),
                 () -> replace(slot, value, stamp)
