@@ -57,6 +57,7 @@ public final class Replica {
     private final Digests digests;
     private volatile long appliedIndex;
     private long syncedIndex;
+    private long answeringMillis;
     private long appliedTerm;
     private long appliedTimeMillis;
     private long firstLeaderCommitIndex = -1;
@@ -157,7 +158,7 @@ public final class Replica {
         }
         return changing(proposed, vacated -> {
             if (!(vacated instanceof ProposalOutcome.Applied)
-                    || promote(id, now, whenDecided).refusal() != null) {
+                    || promote(id, answeringMillis, whenDecided).refusal() != null) {
                 // A leader fills the vacant seat as soon as it can.
                 whenDecided.accept(new ProposalOutcome.Lost());
             }
@@ -261,6 +262,7 @@ public final class Replica {
     }
 
     private void answer(long lastIndex, long now) {
+        answeringMillis = now;
         storage.formatLevel(formatLevel());
         rememberCommitted(now);
         applyUpTo(lastIndex);
