@@ -4,6 +4,7 @@ import io.concord.core.format.Format;
 import io.concord.raft.consensus.Envelope;
 import io.concord.raft.consensus.EnvelopeCodec;
 import io.concord.raft.consensus.Message.Vote;
+import io.concord.raft.replica.Addresses;
 import io.concord.raft.replica.ReplicaStatus;
 import io.concord.server.raft.member.MemberSetup;
 import io.concord.server.raft.member.RaftMember;
@@ -11,6 +12,7 @@ import io.concord.server.raft.peers.Dialect;
 import io.concord.server.raft.peers.PeerChannel;
 import java.lang.System.Logger.Level;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -34,7 +36,7 @@ final class MemberLink {
     /** A process that has asked for a vote. */
     private record Candidate(UUID incarnation, Address address) {}
 
-    private final Map<String, Address> addresses = new ConcurrentHashMap<>();
+    private final Addresses<Address> addresses = new Addresses<>();
     private final Map<String, Candidate> candidates = new ConcurrentHashMap<>();
     private final Senders senders = new Senders(System::nanoTime);
     private final RAFT protocol;
@@ -57,7 +59,7 @@ final class MemberLink {
 
     /** Returns the address at which a member was last seen; null if never. */
     @Nullable Address addressOf(String memberId) {
-        return memberId.equals(protocol.raftId()) ? protocol.getAddress() : addresses.get(memberId);
+        return memberId.equals(protocol.raftId()) ? protocol.getAddress() : addresses.of(memberId);
     }
 
     Senders senders() {
@@ -65,14 +67,16 @@ final class MemberLink {
     }
 
     void onView(View view) {
+        var processes = new LinkedHashMap<Address, String>();
         var formatLevels = new HashMap<String, Integer>();
         for (var address : view.getMembers()) {
             var memberId = Utils.extractRaftId(address);
             if (memberId != null && !address.equals(protocol.getAddress())) {
-                addresses.put(memberId, address);
+                processes.put(address, memberId);
                 formatLevels.put(memberId, Dialect.announcedBy(address));
             }
         }
+        addresses.onView(processes);
         member.connected(formatLevels);
     }
 
@@ -99,7 +103,7 @@ final class MemberLink {
                         message.src(),
                         envelope.from());
             } else if (envelope.to().equals(protocol.raftId())) {
-                addresses.put(envelope.from(), message.src());
+                addresses.heard(envelope.from(), message.src());
                 if (envelope.message() instanceof Vote) {
                     candidates.put(envelope.from(), new Candidate(envelope.incarnation(), message.src()));
                 }
@@ -132,7 +136,7 @@ final class MemberLink {
     /** A vote goes only to the process that asked for it. Another process with the same id may lack committed entries. */
     private @Nullable Address destinationOf(Envelope envelope) {
         if (envelope.toIncarnation() == null) {
-            return addresses.get(envelope.to());
+            return addresses.of(envelope.to());
         }
         var candidate = candidates.get(envelope.to());
         return candidate != null && envelope.mayReach(candidate.incarnation()) ? candidate.address() : null;

@@ -158,16 +158,15 @@ final class SimulatedCluster {
         timeline.in(
                 random.nextLong(300),
                 () -> members.values().forEach(member -> {
-                    var ids = new HashSet<String>();
+                    var processes = new LinkedHashMap<String, String>();
                     for (var other : members.values()) {
                         if (other.isUp()
                                 && !network.isCut(other.name(), member.name())
                                 && !other.id().equals(member.id())) {
-                            member.sees(other);
-                            ids.add(other.id());
+                            processes.put(other.name(), other.id());
                         }
                     }
-                    member.connected(ids);
+                    member.connected(processes);
                 }));
     }
 

@@ -7,6 +7,7 @@ import io.concord.raft.consensus.Message;
 import io.concord.raft.consensus.RaftStorage;
 import io.concord.raft.consensus.Self;
 import io.concord.raft.consensus.Settings;
+import io.concord.raft.replica.Addresses;
 import io.concord.raft.replica.Host;
 import io.concord.raft.replica.Replica;
 import io.concord.raft.replica.ReplicaStatus;
@@ -55,7 +56,7 @@ final class SimulatedMember {
     private final String id;
     private final String name;
     /** The process of each id that was seen last. Messages go there, as in the real transport. */
-    private final Map<String, String> addresses = new HashMap<>();
+    private final Addresses<String> addresses = new Addresses<>();
 
     private final Map<UUID, String> addressesOfDisks = new HashMap<>();
     private FakeDisk disk;
@@ -193,17 +194,16 @@ final class SimulatedMember {
         pausedUntilMillis = world.timeline().now() + millis;
     }
 
-    void connected(Set<String> ids) {
+    /** @param processes the names of the processes in the member's view, with their ids */
+    void connected(Map<String, String> processes) {
+        addresses.onView(processes);
+        var ids = new HashSet<>(processes.values());
         connected = ids;
         post((member, now) -> member.connected(ids, now));
     }
 
-    void sees(SimulatedMember other) {
-        addresses.put(other.id, other.name);
-    }
-
     void receive(String process, Envelope envelope) {
-        addresses.put(envelope.from(), process);
+        addresses.heard(envelope.from(), process);
         addressesOfDisks.put(envelope.incarnation(), process);
         post((member, now) -> member.receive(envelope, now));
     }
@@ -304,7 +304,7 @@ final class SimulatedMember {
                 readUnderLease(append.commitIndex());
             }
             var to = envelope.toIncarnation() == null
-                    ? addresses.getOrDefault(envelope.to(), envelope.to())
+                    ? Objects.requireNonNullElse(addresses.of(envelope.to()), envelope.to())
                     : addressesOfDisks.get(envelope.toIncarnation());
             world.network().send(new Network.Link(name, Objects.requireNonNull(to)), envelope);
         }
