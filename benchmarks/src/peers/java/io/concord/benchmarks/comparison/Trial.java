@@ -2,7 +2,10 @@ package io.concord.benchmarks.comparison;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
@@ -40,12 +43,14 @@ abstract class Trial {
     final long callWhile(Turns turns, long nanosMax, BooleanSupplier mayCall)
             throws InterruptedException, ExecutionException {
         long begin = System.nanoTime();
-        turns.inParallel(callers, caller -> repeat(caller, begin + nanosMax, mayCall));
+        // The callers read no clock, because that takes half as long as a local hit.
+        var end = new CompletableFuture<Boolean>().completeOnTimeout(true, nanosMax, TimeUnit.NANOSECONDS);
+        turns.inParallel(callers, caller -> repeat(caller, end, mayCall));
         return System.nanoTime() - begin;
     }
 
-    private void repeat(int caller, long endNanos, BooleanSupplier mayCall) {
-        while (System.nanoTime() - endNanos < 0 && mayCall.getAsBoolean()) {
+    private void repeat(int caller, Future<?> end, BooleanSupplier mayCall) {
+        while (!end.isDone() && mayCall.getAsBoolean()) {
             try {
                 call(caller);
                 calls.increment();
