@@ -199,6 +199,10 @@ final class ScriptedInstance implements CallContext, ReportedStart, DatabaseSess
             case "direct-put" -> put(cache.calls().beginPut(key), key, value);
             case "copy-put" -> put(cache.calls().beginPut(key).asCopyIf(view(), () -> true), key, value);
             case "load-put" -> put(cache.calls().beginPut(key).asLoad(), key, value);
+            case "intercepted-put" -> {
+                var begun = cache.calls().beginPut(key);
+                put(begun.mayBeLoadOfMethod(view()) ? begun.asLoad() : begun, key, value);
+            }
             case "refuse-put" -> write(false, view -> ofMethod.refuse(view, cache, key, new IllegalStateException()));
             case "put-if-absent" -> report(cache.calls().putIfAbsent(view().forDirectPuts(), key, value));
             case "evict-for-result" -> evictForResult(key);
