@@ -208,11 +208,11 @@ public final class CacheChange {
      * value in another instance is still right, so a put keeps its digest.
      *
      * @param isComplete false if the outcome is unknown
-     * @param isCleared whether the transaction also clears the cache
+     * @param isCleared whether the transaction, or one around it, also clears the cache
      */
     boolean rolledBack(boolean isComplete, boolean isCleared) {
         if (afterRollback == AfterRollback.STORE || afterRollback == AfterRollback.STORE_AFTER_CLEAR) {
-            return afterRollback == AfterRollback.STORE || isCleared || !isComplete;
+            return afterRollback == AfterRollback.STORE || isCleared;
         }
         if (isComplete && afterRollback == AfterRollback.SKIP) {
             return false;

@@ -240,7 +240,17 @@ public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches 
         filled.remove(target);
         filledLocally.remove(target);
         privateLoads.remove(new Loaded(cache, slot.identity()));
+        return clears(cache);
+    }
+
+    private synchronized boolean clears(CacheState cache) {
         return changes.containsKey(new Target(cache, Scope.ALL));
+    }
+
+    private static boolean clears(@Nullable CacheTransaction transaction, CacheState cache) {
+        return transaction != null
+                && ((transaction.changes() instanceof ChangeSet set && set.clears(cache))
+                        || clears(transaction.outer(), cache));
     }
 
     /** Keeps a loaded value for this transaction only. Returns an action that drops the value. */
@@ -461,7 +471,7 @@ public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches 
         List<CacheChange> due;
         synchronized (this) {
             if (outcome != Outcome.COMMITTED) {
-                undo(outcome);
+                undo(outcome, outer);
             }
             shrink();
             endPrivateState();
@@ -489,9 +499,9 @@ public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches 
     }
 
     /** Prepares the last batch, so that it removes the values that can hold uncommitted data. */
-    private void undo(Outcome outcome) {
+    private void undo(Outcome outcome, @Nullable CacheTransaction outer) {
         for (var change : List.copyOf(changes.values())) {
-            boolean isCleared = changes.containsKey(new Target(change.cache, Scope.ALL));
+            boolean isCleared = clears(change.cache) || clears(outer, change.cache);
             if (!change.rolledBack(outcome == Outcome.ROLLED_BACK, isCleared)) {
                 remove(new Target(change.cache, change.scope));
             }

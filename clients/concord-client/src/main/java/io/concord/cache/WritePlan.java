@@ -44,7 +44,7 @@ record WritePlan(Request request, Timing timing, boolean isPrivate, AfterRollbac
         EVICT,
         /** The value stays or is stored, as after a commit. */
         STORE,
-        /** The put stores its value again if its transaction still clears the cache. */
+        /** The put stores its value again if its transaction, or one around it, still clears the cache. */
         STORE_AFTER_CLEAR,
         /** Nothing is sent, unless the outcome of the transaction is unknown. */
         SKIP
