@@ -21,7 +21,7 @@ public final class Addresses<A> {
         return lastSeen.get(id);
     }
 
-    /** @param processes the connected processes with their ids; the last one of each id gets its messages */
+    /** Takes the connected processes with their ids. The last one of each id gets its messages. */
     public synchronized void onView(Map<A, String> processes) {
         view.forEach((process, id) -> {
             if (!processes.containsKey(process)) {

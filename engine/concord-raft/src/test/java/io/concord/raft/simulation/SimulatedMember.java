@@ -194,7 +194,7 @@ final class SimulatedMember {
         pausedUntilMillis = world.timeline().now() + millis;
     }
 
-    /** @param processes the names of the processes in the member's view, with their ids */
+    /** Takes the names of the processes in the member's view, with their ids. */
     void connected(Map<String, String> processes) {
         addresses.onView(processes);
         var ids = new HashSet<>(processes.values());
