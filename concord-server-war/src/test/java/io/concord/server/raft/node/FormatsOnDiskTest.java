@@ -10,6 +10,7 @@ import io.concord.server.raft.requests.Releases;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.SortedSet;
@@ -49,7 +50,7 @@ class FormatsOnDiskTest {
         writeSegmentsAndSnapshots("unfinished");
 
         for (var id : ALL) {
-            assertThat(versions(id)).isEqualTo(new Versions(of(2), of(2), of(4)));
+            awaitVersions(id, new Versions(of(2), of(2), of(4)));
         }
         cluster.stop("n3");
         var old = cluster.start("n3", Releases.OLD, SEGMENT_BYTES);
@@ -88,7 +89,7 @@ class FormatsOnDiskTest {
         writeSegmentsAndSnapshots("finished");
 
         for (var id : ALL) {
-            assertThat(versions(id)).isEqualTo(new Versions(of(3), of(3), of(5)));
+            awaitVersions(id, new Versions(of(3), of(3), of(5)));
             cluster.stop(id);
             cluster.start(id, Releases.NEW, SEGMENT_BYTES);
             awaitPresent(id, "finished-0");
@@ -97,7 +98,7 @@ class FormatsOnDiskTest {
         cluster.wipe("n3");
         cluster.start("n3", Releases.NEW, SEGMENT_BYTES);
         awaitPresent("n3", "finished-0");
-        assertThat(versions("n3")).isEqualTo(new Versions(of(3), of(3), of(5)));
+        awaitVersions("n3", new Versions(of(3), of(3), of(5)));
     }
 
     private void writeSegmentsAndSnapshots(String key) {
@@ -133,6 +134,13 @@ class FormatsOnDiskTest {
     private String checkpoint(String id) {
         var report = cluster.node(id).cluster().status().local();
         return report.checkpointDigest().isEmpty() ? "" : report.checkpointIndex() + " " + report.checkpointDigest();
+    }
+
+    /** A node deletes its old segments in the background. */
+    private void awaitVersions(String id, Versions expected) {
+        await().ignoreException(NoSuchFileException.class)
+                .atMost(NodeCluster.TIMEOUT)
+                .untilAsserted(() -> assertThat(versions(id)).isEqualTo(expected));
     }
 
     private Versions versions(String id) throws IOException {
