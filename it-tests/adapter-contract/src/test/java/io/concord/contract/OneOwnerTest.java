@@ -21,6 +21,7 @@ class OneOwnerTest {
     private static final String INTERNAL = "io.concord.cache.adapter.";
     private static final JavaClasses CODE = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
+            .withImportOption(location -> !location.contains("-tests.jar"))
             .importPackages(
                     "io.concord.cache",
                     "io.concord.jcache",
