@@ -61,7 +61,7 @@ final class WriteRules {
     private WriteRules() {}
 
     enum Write {
-        /** Of a key or a whole cache. */
+        /** Removes one key, or clears a whole cache. */
         EVICTION,
         /** Removes one of the {@link OtherSpellings} of a key that is put. */
         SPELLING_OF_PUT,
