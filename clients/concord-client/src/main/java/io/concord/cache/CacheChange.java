@@ -68,7 +68,7 @@ public final class CacheChange {
         CHANGE,
         /** The write of a table's timestamp. Each attempt repeats that write. */
         NOTE,
-        /** A note that no notice can replace. */
+        /** A write that must reach the Raft log, so that no notice can replace it. */
         MARK
     }
 

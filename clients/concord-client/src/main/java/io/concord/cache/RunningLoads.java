@@ -48,10 +48,10 @@ final class RunningLoads {
         /** Guarded by this. */
         boolean overtaken;
 
-        /** Is set before the result completes. */
+        /** The load sets this field before its result completes. */
         volatile boolean hasKeyChanged;
 
-        /** The load that the callers share who have waited for this one in vain. Guarded by {@link #result}. */
+        /** The next load, for the callers that have waited for this one and could not use it. Guarded by {@link #result}. */
         @Nullable Load successor;
 
         private final Object key;

@@ -140,7 +140,7 @@ final class WriteRules {
                 && !cache.retention.evictionsActAtOnce();
     }
 
-    /** A rollback has nothing to undo, but a copy goes all the same. */
+    /** After a rollback, only a cache of copies still evicts the key, because it loses no data by that. */
     private static AfterRollback evictCopies(Cache cache) {
         return cache.retention.evictsInDoubt() ? AfterRollback.EVICT : AfterRollback.SKIP;
     }

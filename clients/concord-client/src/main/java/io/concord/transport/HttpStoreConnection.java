@@ -53,7 +53,7 @@ import org.jspecify.annotations.Nullable;
  * the cluster.
  */
 public final class HttpStoreConnection implements StoreConnection, Suspendable {
-    /** Leaves the first word to the usual timeout, which knows more about the outcome. */
+    /** Lets the usual timeout expire first, because it knows more about the outcome. */
     private static final Duration BACKSTOP_MARGIN = Duration.ofSeconds(1);
 
     /** A notice can outlast its timeout by three leases. */

@@ -14,7 +14,7 @@ public final class RepeatedTask implements Runnable {
     private static final long PAUSE_MILLIS_FIRST = 20;
     private static final long PAUSE_MILLIS_MAX = 2_000;
 
-    /** Makes about a minute. An error that lasts longer probably needs a restart, as a replaced jar does. */
+    /** The repetitions take about a minute. An error that lasts longer probably needs a restart, as a replaced jar does. */
     private static final int FAILURES_MAX = 36;
 
     private final Runnable task;
