@@ -17,14 +17,7 @@ final class Instances implements AutoCloseable {
     /** An adapter with a preset. */
     record Kind(Binding binding, String preset) {
         static Stream<Kind> all() {
-            var local = Stream.of(
-                    Binding.SPRING,
-                    Binding.SPRING_WITH_LOADER,
-                    Binding.CDI,
-                    Binding.QUARKUS,
-                    Binding.JCACHE_BY_REFERENCE,
-                    Binding.CAFFEINE,
-                    Binding.GUAVA);
+            var local = Pair.localBindings();
             var shared = Stream.of(
                     Binding.SPRING, Binding.SPRING_WITH_LOADER, Binding.CDI, Binding.QUARKUS, Binding.JCACHE_BY_VALUE);
             return Stream.concat(

@@ -38,9 +38,9 @@ final class Pair implements AutoCloseable {
         there = start(providers.get(1));
     }
 
-    /** Starts each pair only when its tests begin. */
-    static Stream<Pair> all() {
-        var local = Stream.of(
+    /** Returns the adapters that can have local values. */
+    static Stream<Binding> localBindings() {
+        return Stream.of(
                 Binding.SPRING,
                 Binding.SPRING_WITH_LOADER,
                 Binding.CDI,
@@ -48,6 +48,11 @@ final class Pair implements AutoCloseable {
                 Binding.JCACHE_BY_REFERENCE,
                 Binding.CAFFEINE,
                 Binding.GUAVA);
+    }
+
+    /** Starts each pair only when its tests begin. */
+    static Stream<Pair> all() {
+        var local = localBindings();
         var shared = Stream.of(Binding.SPRING, Binding.CDI, Binding.QUARKUS, Binding.JCACHE_BY_VALUE);
         return Stream.concat(
                 local.map(binding -> new Pair(binding, false)), shared.map(binding -> new Pair(binding, true)));
