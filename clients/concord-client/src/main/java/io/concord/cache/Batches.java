@@ -54,6 +54,11 @@ final class Batches {
         if (evictions.size() <= 1 && open.isEmpty()) {
             return throughLog(evictions);
         }
+        long lateBefore = lateRemovals(evictions);
+        return byRoute(evictions, open).thenApply(whole -> whole && lateRemovals(evictions) == lateBefore);
+    }
+
+    private static CompletionStage<Boolean> byRoute(List<Eviction> evictions, Announcements open) {
         return Stages.all(evictions, eviction -> eviction.store().whenRouted()).thenCompose(routed -> {
             var logged = new ArrayList<Eviction>();
             var relayed = new LinkedHashMap<Relay, List<Eviction>>();

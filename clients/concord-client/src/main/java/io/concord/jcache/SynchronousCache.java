@@ -42,6 +42,7 @@ abstract class SynchronousCache<K, V> implements Cache<K, V> {
                     + "' has local values; versions, tags and asynchronous operations need concord.client.caches."
                     + getName() + ".values=shared");
         }
+        open.wiring().store().opening().endDelay();
     }
 
     /** Returns whether only its cached methods make the cache local. The application can then still rely on its shared entries. */

@@ -38,7 +38,7 @@ record Generation(int number, String clusterId) {
         if (change instanceof DataOperation.Fill fill) {
             change = new DataOperation.Fill(fill.put(), clusterStamp(fill.stamp()));
         } else if (change instanceof DataOperation.Invalidate put) {
-            change = new DataOperation.Invalidate(put.at(), put.tags(), clusterStamp(put.since()));
+            change = put.withStamp(clusterStamp(put.stamp()));
         } else if (submittedIn.number != number) {
             change = withoutRevisions(change);
         }

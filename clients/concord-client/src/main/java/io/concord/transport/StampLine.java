@@ -79,8 +79,6 @@ public final class StampLine {
         if (change instanceof DataOperation.Fill fill) {
             return new DataOperation.Fill(fill.put(), inLog(fill.stamp()));
         }
-        return change instanceof DataOperation.Invalidate put
-                ? new DataOperation.Invalidate(put.at(), put.tags(), inLog(put.since()))
-                : change;
+        return change instanceof DataOperation.Invalidate put ? put.withStamp(inLog(put.stamp())) : change;
     }
 }

@@ -14,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -36,8 +37,10 @@ public final class NamespaceOpening implements AutoCloseable {
     private volatile boolean reopens;
     private volatile boolean closed;
 
-    /** Whether no request was sent yet. A cache of local values opens only when it needs the log. */
+    /** Whether no request was sent yet. A cache of local values opens only if it cannot subscribe with notices. */
     private volatile boolean isDelayed = true;
+
+    private volatile BooleanSupplier isSubscribed = () -> false;
 
     private final AtomicInteger forgottenClusters = new AtomicInteger();
     private final AtomicInteger resets = new AtomicInteger();
@@ -85,8 +88,13 @@ public final class NamespaceOpening implements AutoCloseable {
         return isDelayed;
     }
 
+    /** Lets requests go without an opening while a subscription has opened the cache. An opening would count as a shared use. */
+    public void delayWhile(BooleanSupplier isSubscribed) {
+        this.isSubscribed = isSubscribed;
+    }
+
     /** Sends the first request, unless that has happened. */
-    public synchronized void endDelay() {
+    public void endDelay() {
         if (isDelayed) {
             begin();
         }
@@ -202,9 +210,11 @@ public final class NamespaceOpening implements AutoCloseable {
      */
     public <R> CompletionStage<R> whenOpen(Supplier<CompletionStage<R>> request, @Nullable R ifEmpty) {
         int forgotten = forgottenClusters.get();
-        var answer = open ? request.get() : inTurn(request);
+        boolean isSkipped = isDelayed && isSubscribed.getAsBoolean();
+        var answer = open || isSkipped ? request.get() : inTurn(request);
         return opening.retryingAfter(answer).exceptionallyCompose(thrown -> {
-            if (!isMissing(thrown) || !(reopens || noRoom != null || forgotten != forgottenClusters.get())) {
+            if (!isMissing(thrown)
+                    || !(reopens || isSkipped || noRoom != null || forgotten != forgottenClusters.get())) {
                 throw explained(thrown);
             }
             open = false;

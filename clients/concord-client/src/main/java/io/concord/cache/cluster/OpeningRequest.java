@@ -161,16 +161,12 @@ public final class OpeningRequest {
             logOnce(
                     "keeps a " + setting + " of " + inForce + " that this application does not set",
                     "an operator, another application or an earlier start has set it. To remove it, run: concord namespace remove-limit "
-                            + forShell(namespace.name()) + " " + setting);
+                            + namespace.forShell() + " " + setting);
         } else if (own.isPresent() && own.get() > 0 && own.get() != inForce) {
             logOnce(
                     "does not use its " + setting + " of " + own.get(),
                     "the operator's limit of " + inForce + " overrides it; see 'concord namespace list'");
         }
-    }
-
-    private static String forShell(String word) {
-        return word.matches("[\\w.:/-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
     }
 
     private void awaitUpgrade() {

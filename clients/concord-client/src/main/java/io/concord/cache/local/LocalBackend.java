@@ -400,7 +400,22 @@ public final class LocalBackend implements Backend, NoticeSource {
 
     @Override
     public boolean mayLoseEntries() {
-        return retention() == Retention.NONE;
+        return retention() == Retention.NONE && !mayHaveSharedEntries();
+    }
+
+    /** Such entries can be the only copies of the puts of other instances. */
+    private boolean mayHaveSharedEntries() {
+        return subscription.isOpen() && cache.cursor.leftovers.entries();
+    }
+
+    /** Returns whether a load of a row must look at the marks. Otherwise all writers send announcements. */
+    public boolean mayHaveMarks() {
+        return cache.cursor.leftovers.marks();
+    }
+
+    @Override
+    public long lateRemovals() {
+        return subscription.sharedEntries.removals();
     }
 
     private void forgetEqual(LocalKeys.@Nullable Named key) {
@@ -432,7 +447,23 @@ public final class LocalBackend implements Backend, NoticeSource {
 
     private <T> CompletionStage<T> evict(
             Scope scope, OwnChange.Check check, LongFunction<T> noticed, Supplier<CompletionStage<T>> throughLog) {
-        return evict(scope, check, stamp -> {}, noticed, throughLog);
+        return evict(
+                scope,
+                check,
+                stamp -> {},
+                noticed,
+                isPrivate() && scope instanceof Scope.One one
+                        ? () -> evictByFingerprint(one, check.since()).thenApply(noticed::apply)
+                        : throughLog);
+    }
+
+    /** Completes as {@link Put#evict} does. */
+    private CompletionStage<Long> evictByFingerprint(Scope.One key, long since) {
+        Supplier<CompletionStage<Long>> write = () -> subscription
+                .invalidate(key.name(), Tags.NONE, Math.max(0, since))
+                .thenApply(evicted -> evicted.unchanged() || since == Put.ANY_TIME ? evicted.stamp() : Put.CHANGED);
+        var local = key.local();
+        return local == null ? write.get() : withVersions(local, write);
     }
 
     /** See {@link Subscription#evict}. */
@@ -448,16 +479,29 @@ public final class LocalBackend implements Backend, NoticeSource {
         }
         return subscription.evict(
                 new OwnChange(cache, namesOf(scope), check, onApplied),
-                noticed,
-                isPrivate() && scope instanceof Scope.One one ? () -> clearInstead(one, noticed) : throughLog);
+                stamp -> afterNotice(scope, () -> noticed.apply(stamp), throughLog),
+                () -> isPrivate() && scope instanceof Scope.One one && !subscription.isOpen()
+                        ? clearInstead(one, noticed)
+                        : throughLog.get());
     }
 
-    /** The log would store a private key. */
+    /** A notice does not reach the entries that the cache has left from its time with shared values. */
+    private <T> CompletionStage<T> afterNotice(
+            Scope scope, Supplier<T> result, Supplier<CompletionStage<T>> throughLog) {
+        if (!cache.cursor.leftovers.entries()) {
+            return CompletableFuture.completedFuture(result.get());
+        }
+        return scope instanceof Scope.One one
+                ? subscription.sharedEntries.remove(one.name()).thenApply(removed -> result.get())
+                : throughLog.get();
+    }
+
+    /** The log would store a private key, and the cluster may be too old to take its fingerprint. */
     private <T> CompletionStage<T> clearInstead(Scope.One key, LongFunction<T> evicted) {
         return cluster.discardUnlogged(key).thenApply(cleared -> {
             cache.warnOnce(
                     "is private, so each eviction clears it for now",
-                    "its evictions need the log, as during an upgrade or beside shared values");
+                    "upgrade the cluster and run 'concord upgrade finish', and let the application's token read the whole cache");
             return evicted.apply(Put.CHANGED);
         });
     }
@@ -568,7 +612,7 @@ public final class LocalBackend implements Backend, NoticeSource {
 
     @Override
     public CompletionStage<?> whenOpen() {
-        return subscription.isLogged() ? cluster.whenOpen() : CompletableFuture.completedFuture(true);
+        return subscription.hasNotices() ? CompletableFuture.completedFuture(true) : cluster.whenOpen();
     }
 
     @Override

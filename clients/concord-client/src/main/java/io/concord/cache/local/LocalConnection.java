@@ -253,7 +253,7 @@ public final class LocalConnection implements Stamps.LocalValues, AutoCloseable 
 
     /** Ends the lease, and lets the next call join under a new name. */
     public void rename() {
-        subscriber.step(now -> subscriber.state().rename(connection.newClientName()));
+        subscriber.step(now -> subscriber.state().rename(subscriber.newName()));
     }
 
     @Override

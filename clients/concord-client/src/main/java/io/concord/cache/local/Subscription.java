@@ -35,6 +35,7 @@ public final class Subscription implements AutoCloseable {
 
     final LocalConnection all;
     final boolean isPrivate;
+    final SharedEntries sharedEntries;
     private final StoreConnection connection;
     private final NamespaceOpening opening;
     private final LeasedValues cache;
@@ -61,6 +62,8 @@ public final class Subscription implements AutoCloseable {
         this.cache = all.open(namespace, Math.min(setup.get(CacheSetting.MAX_ENTRIES), Integer.MAX_VALUE));
         cache.limitWeight(setup.localWeightMax());
         cache.values.limitTiers(setup.tiers());
+        this.sharedEntries = new SharedEntries(connection, namespace);
+        opening.delayWhile(this::isOpen);
     }
 
     public LeasedValues cache() {
@@ -98,9 +101,14 @@ public final class Subscription implements AutoCloseable {
         return cache.cursor.mode == CacheCursor.Mode.RELAYED;
     }
 
-    /** Returns whether evictions certainly go through the log. */
-    boolean isLogged() {
-        return cache.cursor.mode == CacheCursor.Mode.LOGGED || !all.subscriber.state().hasNotices;
+    /** Returns false below format level 5. */
+    boolean hasNotices() {
+        return all.subscriber.state().hasNotices;
+    }
+
+    /** Returns whether a cluster with notices has said that it records the changes of this cache. */
+    boolean isOpen() {
+        return hasNotices() && (isRelayed() || cache.cursor.mode == CacheCursor.Mode.LOGGED);
     }
 
     /** Applies all invalidations up to now, for a call without a lease. Completes with whether that call may use the values. */
@@ -160,12 +168,12 @@ public final class Subscription implements AutoCloseable {
      *
      * @param noticed gets the change's {@link OwnChange#stamp}
      */
-    <T> CompletionStage<T> evict(OwnChange change, LongFunction<T> noticed, Supplier<CompletionStage<T>> throughLog) {
+    <T> CompletionStage<T> evict(
+            OwnChange change, LongFunction<CompletionStage<T>> noticed, Supplier<CompletionStage<T>> throughLog) {
         Supplier<CompletionStage<T>> asNotice = () -> {
             var confirmed = connection.observeNotice(cache.namespace(), change.wasRelayed);
             all.notifier.evict(change);
-            return confirmed.thenCompose(wasRelayed ->
-                    wasRelayed ? CompletableFuture.completedFuture(noticed.apply(change.stamp())) : throughLog.get());
+            return confirmed.thenCompose(wasRelayed -> wasRelayed ? noticed.apply(change.stamp()) : throughLog.get());
         };
         if (all.notifier.isCollecting()) {
             return asNotice.get();
@@ -235,10 +243,16 @@ public final class Subscription implements AutoCloseable {
         return true;
     }
 
-    /** Evicts a key through the log. The outcome has the stamp of that eviction, or 0 if no value may be kept with it. */
+    /**
+     * Evicts a key through the log. The outcome has the stamp of that eviction, or 0 if no value may be kept with it. A private cache
+     * must be {@linkplain #isOpen open}.
+     */
     CompletionStage<Stamped> invalidate(Key name, Tags tags, long since) {
         var asking = all.subscriber.state();
-        var request = new DataOperation.Invalidate(new EntryName(cache.namespace(), name), tags, since);
+        var at = new EntryName(cache.namespace(), name);
+        var request = isPrivate
+                ? DataOperation.Invalidate.byFingerprint(at, tags, since)
+                : new DataOperation.Invalidate(at, tags, since);
         return opening.whenOpen(() -> connection.write(request))
                 .thenApply(reply -> {
                     var raw = (Stamped) reply.outcome();
@@ -249,6 +263,7 @@ public final class Subscription implements AutoCloseable {
                             asking == all.subscriber.state() ? stamp : 0,
                             raw.unchanged());
                 })
+                .thenCompose(stamped -> (isPrivate ? sharedEntries.remove(name) : DONE).thenApply(done -> stamped))
                 .whenComplete((stamped, failure) -> {
                     if (failure != null) {
                         noteIfTooOld(failure);

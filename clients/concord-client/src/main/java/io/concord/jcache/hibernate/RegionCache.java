@@ -225,7 +225,7 @@ final class RegionCache {
                     && limited(local.whenRouted().thenApply(routed -> true)).join() == null) {
                 return null;
             }
-            return local != null && local.relay() != null
+            return local != null && !local.mayHaveMarks()
                     ? ChangeMarks.Snapshot.none(start)
                     : loggedMarksFor(local, fingerprint, start);
         } catch (CompletionException e) {

@@ -45,6 +45,7 @@ public enum Bug {
     CLOSED_CONNECTION_ENDS_LEASE,
     SHARED_WITHOUT_WAIT,
     SHARED_WITHOUT_CLEAR,
+    LEFTOVERS_STAY,
     SHARED_ENTRY_IN_DIRECT_CACHE;
 
     boolean concernsNotices() {

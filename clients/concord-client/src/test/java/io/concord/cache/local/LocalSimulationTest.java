@@ -9,11 +9,13 @@ import io.concord.core.format.FormatLevel;
 import io.concord.core.model.Namespace;
 import io.concord.core.operation.DataOperation;
 import io.concord.core.operation.Operation;
+import io.concord.jcache.SimulatedManagers;
 import io.concord.jcache.api.Values;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
@@ -32,6 +34,8 @@ class LocalSimulationTest {
     private static final int SEARCH_MAX = 300;
     private static final Set<SubscriberSafeguard> ALL = EnumSet.allOf(SubscriberSafeguard.class);
 
+    private static final SimulatedManagers PRIVATE = privateManagers();
+
     /** Schedules that show the rare bugs. They only shorten the search, which goes on if a change makes other schedules. */
     private static final Map<Enum<?>, Long> SEARCH_FROM = Map.of(
             Bug.PUT_TAKES_LATER_STAMP, 25L,
@@ -49,7 +53,24 @@ class LocalSimulationTest {
         /** An instance with shared values starts later. */
         LEAVING,
         /** Like {@link #RELAYED}, with enough instances for rounds. Each mostly uses one cache. */
-        FLEET
+        FLEET,
+        /** The local values are private. An instance with shared values comes and goes, and leaves entries in relayed caches. */
+        MOVING
+    }
+
+    private static SimulatedManagers privateManagers() {
+        var settings = new Properties();
+        settings.put("concord.client.contents", "private");
+        return new SimulatedManagers(settings);
+    }
+
+    @Test
+    void a_writer_that_spares_the_entries_of_a_relayed_cache_is_found() {
+        assertThat(LongStream.range(0, SEARCH_MAX)
+                        .anyMatch(seed -> !run(seed, Setup.MOVING, Bug.LEFTOVERS_STAY, ALL)
+                                .oldValues
+                                .isEmpty()))
+                .isTrue();
     }
 
     @Test
@@ -138,10 +159,18 @@ class LocalSimulationTest {
 
     private static SimulatedApplication run(long seed, Setup setup, Bug bug, Set<SubscriberSafeguard> safeguards) {
         var world = new World(seed, bug);
-        var application =
-                new SimulatedApplication(world, setup == Setup.LEVEL_4 ? FormatLevel.FOURTH : FormatLevel.FIFTH);
-        application.loadsByHand = setup == Setup.BY_HAND;
-        application.blocks = setup != Setup.BY_HAND && seed % 2 == 0;
+        var application = new SimulatedApplication(
+                world,
+                switch (setup) {
+                    case LEVEL_4 -> FormatLevel.FOURTH;
+                    case MOVING -> FormatLevel.NINTH;
+                    default -> FormatLevel.FIFTH;
+                });
+        application.loadsByHand = setup == Setup.BY_HAND || (setup == Setup.MOVING && seed % 3 == 0);
+        application.blocks = !application.loadsByHand && seed % 2 == 0;
+        if (setup == Setup.MOVING) {
+            application.managers = PRIVATE;
+        }
         var ofReaders = EnumSet.copyOf(safeguards);
         if (seed / Setup.values().length % 2 == 1) {
             // A schedule is too short to prove that the leader is far.
@@ -154,7 +183,7 @@ class LocalSimulationTest {
         var shared = application.new Instance(Values.SHARED, safeguards);
         long sharedFrom = switch (setup) {
             case LEVEL_4, LOGGED -> 0;
-            case RELAYED, BY_HAND, FLEET -> Long.MAX_VALUE;
+            case RELAYED, BY_HAND, FLEET, MOVING -> Long.MAX_VALUE;
             case LEAVING -> world.random.nextInt(8_000);
         };
         var kinds = List.of(Change.values()).subList(0, setup == Setup.LEVEL_4 ? 5 : Change.values().length);
@@ -175,6 +204,9 @@ class LocalSimulationTest {
         if (setup == Setup.LOGGED || setup == Setup.LEAVING) {
             world.after(sharedFrom, () -> world.every(60, () -> shared.call(world.any(application.rows))));
         }
+        if (setup == Setup.MOVING) {
+            comeAndGo(world, application, shared, changes);
+        }
         world.every(
                 200 + world.random.nextInt(1_200),
                 () -> disturb(world, application.members, world.any(readers), world.any(faults)));
@@ -184,6 +216,24 @@ class LocalSimulationTest {
         }
         world.run(12_000);
         return application;
+    }
+
+    /** Lets the instance use its shared values in every second period. */
+    private static void comeAndGo(
+            World world, SimulatedApplication application, Instance shared, List<Change> changes) {
+        long period = 1_000 + world.random.nextInt(2_000);
+        world.every(60, () -> {
+            if (world.now / period % 2 == 1) {
+                return;
+            }
+            shared.call(world.any(application.rows));
+            if (world.random.nextInt(10) == 0) {
+                shared.change(world.any(application.rows), world.any(changes));
+            }
+        });
+        world.every(
+                200 + world.random.nextInt(1_000),
+                () -> application.members.unshare(world.any(SimulatedApplication.CACHES)));
     }
 
     /** The instance is silent at both ends of the stall. In between, it can renew although its suspension is proposed. */

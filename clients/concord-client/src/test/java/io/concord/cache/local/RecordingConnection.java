@@ -111,7 +111,7 @@ final class RecordingConnection extends SimulatedConnection {
 
     @Override
     public CompletionStage<Reply> read(BatchOperation.Read read) {
-        return read instanceof BatchOperation.Scan scan
+        return read instanceof BatchOperation.Scan scan && !scan.keysOnly()
                 ? CompletableFuture.completedFuture(Reply.first(members.scan(scan)))
                 : super.read(read);
     }

@@ -146,6 +146,10 @@ public class SimulatedConnection implements StoreConnection, Timer {
             return send(ATTEMPT_MILLIS, 2, answer -> answer.accept(new DataOutcome.Found(1, members.get(get.at()))))
                     .thenApply(Reply::first);
         }
+        if (read instanceof BatchOperation.Scan scan) {
+            return send(ATTEMPT_MILLIS, 2, answer -> answer.accept(members.keys(scan)))
+                    .thenApply(Reply::first);
+        }
         if (read instanceof BatchOperation.Listen listen) {
             return members.formatLevel < FormatLevel.FIFTH
                     ? tooOld()

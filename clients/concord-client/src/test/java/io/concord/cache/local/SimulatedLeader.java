@@ -2,6 +2,7 @@ package io.concord.cache.local;
 
 import io.concord.core.command.Command;
 import io.concord.core.operation.Invalidated;
+import io.concord.core.operation.Leftovers;
 import io.concord.core.operation.Notice;
 import io.concord.core.operation.Outcome;
 import io.concord.core.operation.PolledCache;
@@ -173,6 +174,7 @@ final class SimulatedLeader {
                 real.relayed() || world.has(Bug.SHARED_ENTRY_IN_DIRECT_CACHE),
                 real.logged(),
                 new Invalidated(keeps ? 0 : noticed.all(), slots),
-                world.has(Bug.STORE_WHILE_ANNOUNCED) ? Invalidated.NOTHING : real.open());
+                world.has(Bug.STORE_WHILE_ANNOUNCED) ? Invalidated.NOTHING : real.open(),
+                world.has(Bug.LEFTOVERS_STAY) ? Leftovers.NONE : real.leftovers());
     }
 }

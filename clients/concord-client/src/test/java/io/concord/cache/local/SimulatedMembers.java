@@ -21,6 +21,7 @@ import io.concord.core.operation.Transaction;
 import io.concord.core.protocol.batch.BatchOperation.Changes;
 import io.concord.core.protocol.batch.BatchOperation.Scan;
 import io.concord.core.protocol.batch.BatchOutcome.Changed;
+import io.concord.core.protocol.batch.BatchOutcome.KeyPage;
 import io.concord.core.relay.Absences;
 import io.concord.core.state.Dismissals;
 import io.concord.core.state.Dismissals.Heard;
@@ -134,6 +135,16 @@ public final class SimulatedMembers {
         var entries = new ArrayList<Entry>();
         leader.view.range(request.namespace(), request.keys()).forEach(entries::add);
         return new DataOutcome.Listed(leader.view.revision(), entries, false);
+    }
+
+    KeyPage keys(Scan request) {
+        var found = scan(request).entries().stream().map(Entry::key).limit(request.limit());
+        return new KeyPage(leader.view.revision(), found.toList(), false);
+    }
+
+    /** Does not ask whether an instance still has shared values, so that a wrong decision of the leader is tried, too. */
+    void unshare(String cache) {
+        afterCommit(() -> apply(new Command.Unshare(0, new Namespace(cache))));
     }
 
     long stamp() {

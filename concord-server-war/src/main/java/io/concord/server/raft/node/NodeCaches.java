@@ -16,6 +16,7 @@ import io.concord.server.service.cache.ClaimTable;
 import io.concord.server.service.cache.Claims;
 import io.concord.server.service.cache.EvictionPolicy;
 import io.concord.server.service.cache.MemoryShares;
+import io.concord.server.service.cache.UnsharedCaches;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
@@ -44,6 +45,8 @@ final class NodeCaches implements AutoCloseable {
     /** Lets one eviction serve many writes. */
     private static final long GATHER_MILLIS = 5;
 
+    private static final long UNSHARE_MILLIS = 1_000;
+
     private final ScheduledThreadPoolExecutor evictor = new ScheduledThreadPoolExecutor(
             1, new NamedThreads("concord-evictor"), new ThreadPoolExecutor.DiscardPolicy());
     private final AtomicBoolean isDue = new AtomicBoolean();
@@ -53,6 +56,7 @@ final class NodeCaches implements AutoCloseable {
     private final ClaimTable claimed;
     private final ClaimExchange claims;
     private final Supplier<List<Command.Evict>> choice;
+    private final UnsharedCaches unshared;
 
     /** Whether the last known leader is another member. */
     private volatile boolean followsOther;
@@ -77,6 +81,8 @@ final class NodeCaches implements AutoCloseable {
                     member.peers().allCountOpenViews() ? shares.cachesMax() : shares.cachesMaxOfEarlierRelease();
             return policy.choose(view, bytesMax, host.millis());
         };
+        this.unshared = new UnsharedCaches(use);
+        evictor.schedule(this::unshare, UNSHARE_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     CacheUse use() {
@@ -149,15 +155,27 @@ final class NodeCaches implements AutoCloseable {
 
     private void evict() {
         isDue.set(false);
+        if (append(choice)) {
+            considerEviction();
+        }
+    }
+
+    private void unshare() {
+        boolean hasMore = member.status().leads()
+                && append(() ->
+                        unshared.choose(log.localView(), use.reports().host().millis()));
+        evictor.schedule(this::unshare, hasMore ? GATHER_MILLIS : UNSHARE_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    /** Returns whether there were commands, and the log has them. */
+    private boolean append(Supplier<? extends List<? extends Command>> chosen) {
         try {
-            var commands = choice.get();
+            var commands = chosen.get();
             CompletableFuture.allOf(commands.stream()
                             .map(command -> log.appendOwn(command, Deadline.in(TIMEOUT)))
                             .toArray(CompletableFuture<?>[]::new))
                     .get();
-            if (!commands.isEmpty()) {
-                considerEviction();
-            }
+            return !commands.isEmpty();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | RejectedExecutionException e) {
@@ -165,6 +183,7 @@ final class NodeCaches implements AutoCloseable {
         } catch (RuntimeException e) {
             LOG.log(Level.WARNING, "an eviction failed and will be tried again", e);
         }
+        return false;
     }
 
     @Override

@@ -27,7 +27,7 @@ public final class EvictionPolicy {
     private static final int SAMPLES_MIN = 64;
 
     /** Keeps a commit well below the size of the recent commits, so that watchers can follow. */
-    private static final long COMMAND_BYTES_MAX = 4L << 20;
+    static final long COMMAND_BYTES_MAX = 4L << 20;
 
     /** A cache shrinks by this fraction more than it must, so that one command makes room for many writes. */
     private static final int SPARE_DIVISOR = 200;

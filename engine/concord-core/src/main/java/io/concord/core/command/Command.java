@@ -150,6 +150,18 @@ public sealed interface Command {
         }
     }
 
+    /** Makes a cache relayed that no client shares any more, although it may still have shared entries or marks. */
+    record Unshare(long timeMillis, Namespace namespace) implements Command {
+        public Unshare {
+            Limits.requireTime(timeMillis);
+        }
+
+        @Override
+        public <R> R accept(Handler<R> handler) {
+            return handler.unshare(this);
+        }
+    }
+
     /** One method for each type of command. */
     interface Handler<R> {
         R write(Write write);
@@ -163,5 +175,7 @@ public sealed interface Command {
         R dismiss(Dismiss dismiss);
 
         R share(Share share);
+
+        R unshare(Unshare unshare);
     }
 }

@@ -19,7 +19,7 @@ import java.util.OptionalLong;
  *
  * <pre>
  * u8      format version: 6
- * u8      tag: 1 write, 2 tick, 3 batch, 4 tick with a share for the history, 5 evict, 6 dismiss, 7 share
+ * u8      tag: 1 write, 2 tick, 3 batch, 4 tick with a share for the history, 5 evict, 6 dismiss, 7 share, 8 unshare
  *
  * write:
  *   author       see {@link EntryFormat}
@@ -50,6 +50,9 @@ import java.util.OptionalLong;
  *
  * share:
  *   i64 time, i64 stamp
+ *
+ * unshare:
+ *   i64 time, string namespace
  * </pre>
  *
  * <p>Each command has exactly one encoding, and no bytes may follow it. Golden files in the tests protect the layout.
@@ -65,6 +68,7 @@ public final class CommandCodec {
     private static final int EVICT = 5;
     private static final int DISMISS = 6;
     private static final int SHARE = 7;
+    private static final int UNSHARE = 8;
     private static final int TOKEN = 1;
     private static final int LEASE_PERMISSIONS = 2;
     private static final int REASON = 4;
@@ -115,6 +119,7 @@ public final class CommandCodec {
                 new Command.Evict(in.i64(), EntryFormat.readNamespace(in), in.i64(), EntryFormat.readKeyList(in));
             case DISMISS -> new Command.Dismiss(in.i64(), in.list(ByteReader::i64), in.list(ByteReader::i64));
             case SHARE -> new Command.Share(in.i64(), in.i64());
+            case UNSHARE -> new Command.Unshare(in.i64(), EntryFormat.readNamespace(in));
             case BATCH -> new Command.Batch(in.list(from -> readWrite(from, version)));
             default -> throw FormatException.unknownTag(FORMAT, tag);
         };
@@ -204,6 +209,12 @@ public final class CommandCodec {
                     .u8(SHARE)
                     .i64(share.timeMillis())
                     .i64(share.stamp());
+        }
+
+        @Override
+        public ByteWriter unshare(Command.Unshare unshare) {
+            var out = new ByteWriter().u8(version).u8(UNSHARE).i64(unshare.timeMillis());
+            return EntryFormat.writeNamespace(out, unshare.namespace());
         }
 
         private ByteWriter body(ByteWriter out, Command.Write write) {

@@ -4,6 +4,7 @@ import io.concord.core.model.CacheKeys;
 import io.concord.core.model.Evictable;
 import io.concord.core.model.KeyRange;
 import io.concord.core.model.Namespace;
+import io.concord.core.operation.Leftovers;
 import io.concord.core.state.KeyspaceView;
 import io.concord.core.state.NamespaceSummary;
 import java.util.Comparator;
@@ -31,7 +32,8 @@ final class NamespaceChecks {
                 .sorted(Comparator.comparingLong(NamespaceSummary::memoryBytes).reversed())
                 .toList();
         var caches = largestFirst.stream()
-                .filter(space -> looksLikeCache(space, view))
+                .filter(space ->
+                        looksLikeCache(space, view) && !view.subscriptions().isRelayed(space.namespace()))
                 .toList();
         return Stream.of(
                         largestFirst.stream()
@@ -39,7 +41,8 @@ final class NamespaceChecks {
                                         view.evictable(space.namespace()).count() == 0)
                                 .flatMap(space -> full(space).stream()),
                         caches.isEmpty() ? Stream.<Finding>empty() : Stream.of(suggestion(caches)),
-                        overridden(view))
+                        overridden(view),
+                        withLeftovers(view))
                 .flatMap(findings -> findings)
                 .toList();
     }
@@ -54,6 +57,18 @@ final class NamespaceChecks {
                         Measure.words(
                                 "can lose entries: the operator's setting overrides the application's evictable=false."
                                         + " To keep them, run 'concord namespace update NAME --evictable unset'")));
+    }
+
+    /** No warning, because such a cache is correct and has all its hits. */
+    private static Stream<Finding> withLeftovers(KeyspaceView view) {
+        return view.namespaces().stream()
+                .map(NamespaceSummary::namespace)
+                .filter(cache -> view.subscriptions().leftovers(cache).entries())
+                .map(cache -> Finding.ok(
+                        Check.NAMESPACE,
+                        Subject.of(cache.name()),
+                        Measure.words("has local values, but still has shared entries, which slow down its evictions. "
+                                + Leftovers.remedy(cache))));
     }
 
     private static Optional<Finding> full(NamespaceSummary space) {

@@ -39,6 +39,8 @@ public final class FormatVersions {
             // Level 7
             Map.of(),
             // Level 8
+            Map.of(),
+            // Level 9
             Map.of()));
 
     private final List<Map<Format, Integer>> levels = new ArrayList<>();

@@ -31,6 +31,11 @@ public record Namespace(String name) implements Comparable<Namespace> {
         return isPattern() ? other.stem().startsWith(stem()) : equals(other);
     }
 
+    /** Returns the name as one word of a command that a message advises. */
+    public String forShell() {
+        return name.matches("[\\w.:/][\\w.:/-]*") ? name : "'" + name.replace("'", "'\\''") + "'";
+    }
+
     @Override
     public int compareTo(Namespace other) {
         return CodePointOrder.compare(name, other.name);

@@ -1,5 +1,6 @@
 package io.concord.core.operation;
 
+import io.concord.core.model.CacheKeys;
 import io.concord.core.model.Comparison;
 import io.concord.core.model.EntryName;
 import io.concord.core.model.Evictable;
@@ -247,9 +248,40 @@ public sealed interface DataOperation extends Operation
      * Deletes an entry for the put of a local cache; answered by {@link DataOutcome.Stamped}.
      *
      * @param tags of the local value
-     * @param since the stamp from before its load
+     * @param since the stamp from before its load, or a flag. Below format level 9, a flag counts as a stamp that no key can meet
      */
     record Invalidate(EntryName at, Tags tags, long since) implements Change, OnEntry {
+        private static final long BY_FINGERPRINT = 1L << 62;
+        private static final long ONLY_ENTRY = 1L << 61;
+
+        /** Returns the eviction of a private key. The log gets only its fingerprint, so its shared entry stays. */
+        public static Invalidate byFingerprint(EntryName at, Tags tags, long since) {
+            return new Invalidate(
+                    new EntryName(at.namespace(), CacheKeys.standInFor(at.key())), tags, since | BY_FINGERPRINT);
+        }
+
+        /** Returns the deletion of a shared entry whose fingerprint was invalidated already. Local values and running loads stay. */
+        public static Invalidate onlyEntry(EntryName at) {
+            return new Invalidate(at, Tags.NONE, ONLY_ENTRY);
+        }
+
+        public boolean isOnlyEntry() {
+            return flags() == ONLY_ENTRY;
+        }
+
+        /** Returns {@link #since} without flags. */
+        public long stamp() {
+            return since - flags();
+        }
+
+        public Invalidate withStamp(long stamp) {
+            return new Invalidate(at, tags, stamp + flags());
+        }
+
+        private long flags() {
+            return Math.max(0, since) & (BY_FINGERPRINT | ONLY_ENTRY);
+        }
+
         public Delete asDelete() {
             return new Delete(at, Precondition.none(), false);
         }

@@ -7,6 +7,17 @@ import io.concord.core.model.Namespace;
  *
  * @param relayed whether writers may evict with notices
  * @param open the keys of all open announcements of other clients
+ * @param leftovers none unless the cache is relayed
  */
 public record PolledCache(
-        Namespace namespace, boolean relayed, Invalidated logged, Invalidated noticed, Invalidated open) {}
+        Namespace namespace,
+        boolean relayed,
+        Invalidated logged,
+        Invalidated noticed,
+        Invalidated open,
+        Leftovers leftovers) {
+    public PolledCache(
+            Namespace namespace, boolean relayed, Invalidated logged, Invalidated noticed, Invalidated open) {
+        this(namespace, relayed, logged, noticed, open, Leftovers.NONE);
+    }
+}

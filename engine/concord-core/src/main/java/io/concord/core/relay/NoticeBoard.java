@@ -336,7 +336,8 @@ public final class NoticeBoard {
                         view.isRelayed(cache),
                         logged,
                         noticed.getOrDefault(cache, Invalidated.NOTHING),
-                        open.getOrDefault(cache, Invalidated.NOTHING))));
+                        open.getOrDefault(cache, Invalidated.NOTHING),
+                        view.leftovers(cache))));
         return new PollResponse(
                 view.revision(),
                 new Position(view.stamp(), term, journal.number()),

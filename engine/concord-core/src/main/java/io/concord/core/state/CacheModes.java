@@ -4,7 +4,7 @@ import io.concord.core.model.Namespace;
 import java.util.Objects;
 
 /**
- * Tells how the writers of each cache evict. A cache is <i>relayed</i> while all its values are local, and all its users know
+ * Tells how the writers of each cache evict. A cache is <i>relayed</i> while all its users have local values, and know
  * notices. It is <i>leaving</i> until its writers know that it is relayed no more. Any other cache is <i>logged</i>. Immutable.
  *
  * @param unlogged the stamp at which a cache began leaving, or {@link #RELAYED}

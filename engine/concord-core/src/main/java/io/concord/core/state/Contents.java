@@ -4,6 +4,7 @@ import io.concord.core.model.Entry;
 import io.concord.core.model.EntryName;
 import io.concord.core.model.Namespace;
 import io.concord.core.model.NamespaceSettings;
+import io.concord.core.operation.Leftovers;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +31,11 @@ record Contents(
 
     @Nullable Space space(Namespace namespace) {
         return spaces.get(namespace);
+    }
+
+    Leftovers leftovers(Namespace namespace) {
+        var space = spaces.get(namespace);
+        return space == null ? Leftovers.NONE : space.leftovers();
     }
 
     @Nullable Entry get(EntryName at) {

@@ -100,10 +100,10 @@ final class DraftEntries {
     /** Creates or replaces an entry. The namespace must exist. */
     Entry put(EntryName at, Value value, Tags tags, Lifetime lifetime) {
         var previous = get(at);
-        invalidations.ofPut(at.namespace(), at.key());
+        var space = space(at.namespace());
+        invalidations.ofPut(at.namespace(), at.key(), space, formatLevel());
         gate.changes(at.namespace(), at.key());
         long revision = nextRevision();
-        var space = space(at.namespace());
         // An equal key is in the tree already. Keeping it saves memory and makes the change smaller.
         var entry = new Entry(
                 previous == null ? at.key() : previous.key(),

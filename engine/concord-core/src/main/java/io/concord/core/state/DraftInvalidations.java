@@ -65,10 +65,21 @@ final class DraftInvalidations {
         }
     }
 
-    void ofPut(Namespace namespace, Key key) {
+    /**
+     * A writer can send a mark or a timestamp before it has learned that the cache is relayed. From level 9 on, the cache stays relayed
+     * if its subscribers handle that as a leftover. They learn of a mark with the evictions in its batch.
+     */
+    void ofPut(Namespace namespace, Key key, Space space, int formatLevel) {
         ofKey(namespace, key);
-        if (!current.modes().isLogged(namespace)
-                && (CacheKeys.contains(key) || key.text().startsWith(CacheKeys.MARK_PREFIX))) {
+        if (current.modes().isLogged(namespace)) {
+            return;
+        }
+        boolean isMark = key.text().startsWith(CacheKeys.MARK_PREFIX);
+        if ((isMark || CacheKeys.contains(key))
+                && !(formatLevel >= FormatLevel.NINTH
+                        && (isMark || space.leftovers().entries())
+                        && current.modes().isRelayed(namespace)
+                        && current.subscribers().all(namespace, Subscriber::knowsLeftovers))) {
             unlogged.add(namespace);
         }
     }
@@ -117,7 +128,7 @@ final class DraftInvalidations {
             // Members of earlier releases also count plain entries, and all members must reach the same state.
             boolean staysRelayed = formatLevel < FormatLevel.EIGHTH
                     ? space.getValue().entries().isEmpty()
-                    : ModeApplier.hasNoEntries(space.getValue());
+                    : !space.getValue().leftovers().exist();
             if (!staysRelayed) {
                 leave(space.getKey());
             }
@@ -174,7 +185,7 @@ final class DraftInvalidations {
             ofSlot(
                     fill.at().namespace(),
                     fill.at().key(),
-                    InvalidationTable.localSlot(fill.at().key()));
+                    InvalidationTable.localSlot(fill.at().key().fingerprint()));
         } else if (outcome instanceof Refusal.NamespaceMissing) {
             if (operation instanceof DataOperation.Delete || operation instanceof DataOperation.Invalidate) {
                 var at = ((DataOperation.OnEntry) operation).at();

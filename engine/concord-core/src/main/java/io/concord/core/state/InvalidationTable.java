@@ -1,6 +1,5 @@
 package io.concord.core.state;
 
-import io.concord.core.model.Key;
 import io.concord.core.operation.Invalidated;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,8 +18,8 @@ record InvalidationTable(long all, PersistentMap<Long, Long> slots, PersistentMa
     }
 
     /** Returns the slot that invalidates a key in local caches, but refuses no load of the shared entry. */
-    static long localSlot(Key key) {
-        return key.fingerprint() + (1L << Integer.SIZE);
+    static long localSlot(int fingerprint) {
+        return fingerprint + (1L << Integer.SIZE);
     }
 
     long stampOf(long slot) {

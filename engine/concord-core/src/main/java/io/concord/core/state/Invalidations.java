@@ -52,11 +52,15 @@ record Invalidations(
 
     /** Returns whether nothing has invalidated the key or one of the tags since a stamp of this store. */
     boolean isValidSince(long since, EntryName at, Tags tags) {
-        var table = caches.get(at.namespace());
+        return isValidSince(since, at.namespace(), at.key().fingerprint(), tags);
+    }
+
+    private boolean isValidSince(long since, Namespace namespace, int fingerprint, Tags tags) {
+        var table = caches.get(namespace);
         if (table == null || since > stamp) {
             return false;
         }
-        long last = table.stampOf(at.key().fingerprint());
+        long last = table.stampOf(fingerprint);
         for (var tag : tags) {
             last = Math.max(last, Math.max(table.stampOf(tag.fingerprint()), everywhere.stampOf(tag.fingerprint())));
         }
@@ -64,11 +68,16 @@ record Invalidations(
     }
 
     /** Like {@link #isValidSince}, for a value in a local cache. */
-    boolean isLocallyValidSince(long since, EntryName at, Tags tags) {
-        var table = caches.get(at.namespace());
+    boolean isLocallyValidSince(long since, Namespace namespace, int fingerprint, Tags tags) {
+        var table = caches.get(namespace);
         return table != null
-                && table.stampOf(InvalidationTable.localSlot(at.key())) <= since
-                && isValidSince(since, at, tags);
+                && table.stampOf(InvalidationTable.localSlot(fingerprint)) <= since
+                && isValidSince(since, namespace, fingerprint, tags);
+    }
+
+    /** Returns whether a cache is logged, and all its subscribers could go on with {@link io.concord.core.operation.Leftovers}. */
+    boolean mayUnshare(Namespace cache) {
+        return modes.isLogged(cache) && subscribers.has(cache) && subscribers.all(cache, Subscriber::knowsLeftovers);
     }
 
     /** Begins to cover a namespace. Earlier changes are unknown, so they count as an invalidation of all keys. */

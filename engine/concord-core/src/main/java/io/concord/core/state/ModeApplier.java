@@ -1,7 +1,5 @@
 package io.concord.core.state;
 
-import io.concord.core.model.CacheKeys;
-import io.concord.core.model.KeyRange;
 import io.concord.core.model.Namespace;
 import io.concord.core.operation.DataOperation;
 import io.concord.core.operation.Operation;
@@ -9,8 +7,6 @@ import io.concord.core.operation.Transaction;
 
 /** Changes the {@link CacheModes} in a draft. */
 final class ModeApplier {
-    private static final KeyRange MARKS = KeyRange.prefix(CacheKeys.MARK_PREFIX);
-
     private final Draft draft;
     private final DraftInvalidations invalidations;
 
@@ -26,11 +22,22 @@ final class ModeApplier {
                 && now.modes().isLogged(cache)
                 && now.subscribers().has(cache)
                 && !now.modes().wasSharedLately(cache, draft.moment().timeMillis())
-                && hasNoEntries(cache)
-                && now.subscribers().areRelayed(cache)) {
-            invalidations.replace(now.modes().relayed(cache));
-            invalidations.ofMode(cache);
+                && !draft.contents().leftovers(cache).exist()
+                && now.subscribers().all(cache, Subscriber::relayed)) {
+            enter(cache);
         }
+    }
+
+    /** Only the leader knows that no client reads the entries any more. If it is wrong, the next shared load ends the mode again. */
+    void enterWithLeftovers(Namespace cache) {
+        if (invalidations.current().mayUnshare(cache)) {
+            enter(cache);
+        }
+    }
+
+    private void enter(Namespace cache) {
+        invalidations.replace(invalidations.current().modes().relayed(cache));
+        invalidations.ofMode(cache);
     }
 
     /** Lets an eviction through the log be the last one. */
@@ -42,17 +49,6 @@ final class ModeApplier {
         } else if (operation instanceof DataOperation.DeleteRange range) {
             enterIfUnshared(range.namespace());
         }
-    }
-
-    private boolean hasNoEntries(Namespace cache) {
-        var space = draft.contents().space(cache);
-        return space == null || hasNoEntries(space);
-    }
-
-    /** Returns whether a namespace has neither shared values nor marks. */
-    static boolean hasNoEntries(Space space) {
-        return space.entries().size() == space.sizes().plain().entries()
-                && space.in(MARKS).isEmpty();
     }
 
     /** Logs the leaving caches whose writers have confirmed this stamp. */

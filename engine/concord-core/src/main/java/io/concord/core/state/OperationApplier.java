@@ -3,6 +3,8 @@ package io.concord.core.state;
 import io.concord.core.command.Administration;
 import io.concord.core.command.Edit;
 import io.concord.core.command.LeasePermissions;
+import io.concord.core.format.FormatLevel;
+import io.concord.core.model.CacheKeys;
 import io.concord.core.model.Evictable;
 import io.concord.core.model.EvictionSettings;
 import io.concord.core.model.KeyRange;
@@ -127,14 +129,25 @@ final class OperationApplier extends StepApplier {
         if (!(outcome instanceof DataOutcome.Deleted deleted)) {
             return outcome;
         }
+        if (invalidate.isOnlyEntry() && draft.entries().formatLevel() >= FormatLevel.NINTH) {
+            draft.entries().invalidations().discard();
+        }
         long stamp = before.covers(at.namespace())
                 ? draft.entries().invalidations().current().stamp()
                 : 0;
-        return new DataOutcome.Stamped(
-                deleted.revision(),
-                deleted.existed(),
-                stamp,
-                before.isLocallyValidSince(invalidate.since(), at, invalidate.tags()));
+        return new DataOutcome.Stamped(deleted.revision(), deleted.existed(), stamp, isUnchanged(invalidate, before));
+    }
+
+    private boolean isUnchanged(DataOperation.Invalidate invalidate, Invalidations before) {
+        var cache = invalidate.at().namespace();
+        var key = invalidate.at().key();
+        if (draft.entries().formatLevel() < FormatLevel.NINTH) {
+            return before.isLocallyValidSince(invalidate.since(), cache, key.fingerprint(), invalidate.tags());
+        }
+        // The log lacks the notices, which can have begun while this request was under way.
+        return before.modes().isLogged(cache)
+                && before.isLocallyValidSince(
+                        invalidate.stamp(), cache, CacheKeys.invalidatedBy(key), invalidate.tags());
     }
 
     @Override

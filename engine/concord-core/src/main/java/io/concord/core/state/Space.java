@@ -11,6 +11,7 @@ import io.concord.core.model.NamespaceSettings;
 import io.concord.core.model.Tag;
 import io.concord.core.model.Tags;
 import io.concord.core.model.Value;
+import io.concord.core.operation.Leftovers;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
@@ -148,6 +149,14 @@ final class Space {
         return sizes.plain().entries() == 0
                 ? entries
                 : CacheKeys.RANGES.stream().map(this::in).reduce(PersistentMap.empty(), PersistentMap::followedBy);
+    }
+
+    /** Returns whether the namespace has shared values and marks. */
+    Leftovers leftovers() {
+        return new Leftovers(
+                entries.size() != sizes.plain().entries(),
+                !entries.isEmpty()
+                        && !in(KeyRange.prefix(CacheKeys.MARK_PREFIX)).isEmpty());
     }
 
     /** Returns the entries with {@link CacheTags#LOAD}. Copies no entries. */

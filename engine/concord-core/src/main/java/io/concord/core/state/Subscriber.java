@@ -2,6 +2,7 @@ package io.concord.core.state;
 
 import io.concord.core.model.Author;
 import io.concord.core.model.Namespace;
+import io.concord.core.operation.Leftovers;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -25,6 +26,11 @@ public record Subscriber(
         boolean relayed) {
     public Subscriber {
         namespaces = List.copyOf(namespaces);
+    }
+
+    /** Returns whether it follows the rules for {@link Leftovers}. */
+    boolean knowsLeftovers() {
+        return relayed && client.endsWith(Leftovers.CLIENT_SUFFIX);
     }
 
     public boolean has(Namespace namespace) {

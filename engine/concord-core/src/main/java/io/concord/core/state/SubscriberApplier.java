@@ -52,7 +52,15 @@ final class SubscriberApplier {
         }
         invalidations.replace(subscribers().with(known.with(added), added));
         request.namespaces().forEach(known.relayed() ? this::openRelayed : this::openLogged);
+        if (!known.knowsLeftovers() && draft.entries().formatLevel() >= FormatLevel.NINTH) {
+            added.stream().filter(this::isRelayedWithLeftovers).forEach(invalidations::share);
+        }
         return known.id();
+    }
+
+    private boolean isRelayedWithLeftovers(Namespace cache) {
+        return !invalidations.current().modes().isLogged(cache)
+                && draft.contents().leftovers(cache).exist();
     }
 
     private boolean hasRoom(Subscriber subscriber, int added) {

@@ -4,6 +4,7 @@ import io.concord.core.model.Author;
 import io.concord.core.model.Namespace;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,10 +29,10 @@ record Subscribers(long lastId, PersistentMap<Long, Subscriber> byId, Persistent
         return found != null && found.author().equals(author) && found.client().equals(client) ? found : null;
     }
 
-    /** Returns whether all subscribers of a namespace take notices. */
-    boolean areRelayed(Namespace namespace) {
+    /** Returns whether all subscribers of a namespace pass a test. */
+    boolean all(Namespace namespace, Predicate<Subscriber> test) {
         for (var one : byId) {
-            if (!one.getValue().relayed() && one.getValue().has(namespace)) {
+            if (!test.test(one.getValue()) && one.getValue().has(namespace)) {
                 return false;
             }
         }

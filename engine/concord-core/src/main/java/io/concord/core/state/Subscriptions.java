@@ -4,6 +4,7 @@ import io.concord.core.model.Author;
 import io.concord.core.model.Namespace;
 import io.concord.core.operation.Invalidated;
 import io.concord.core.operation.Invalidation;
+import io.concord.core.operation.Leftovers;
 import io.concord.core.protocol.batch.BatchOperation;
 import io.concord.core.protocol.batch.BatchOutcome;
 import java.util.ArrayList;
@@ -99,6 +100,19 @@ public final class Subscriptions {
     /** Returns whether the writers of a cache may evict with notices. */
     public boolean isRelayed(Namespace cache) {
         return invalidations.modes().isRelayed(cache);
+    }
+
+    /** Returns none unless the cache is relayed. */
+    public Leftovers leftovers(Namespace cache) {
+        return isRelayed(cache) ? contents.leftovers(cache) : Leftovers.NONE;
+    }
+
+    /** Returns the logged caches that only wait for the leader's {@code Command.Unshare}, as far as the log knows at the cluster's time. */
+    public List<Namespace> unshared(long timeMillis) {
+        return caches().stream()
+                .filter(cache -> invalidations.mayUnshare(cache)
+                        && !invalidations.modes().wasSharedLately(cache, timeMillis))
+                .toList();
     }
 
     /** Passes on the log's invalidations of each cache after a stamp. */

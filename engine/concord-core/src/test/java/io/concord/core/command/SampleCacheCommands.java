@@ -38,6 +38,17 @@ public final class SampleCacheCommands {
         var tag = new DataOperation.DeleteTagged(new Tag("drinks"), Optional.empty(), false);
         commands.put("command-v6-evict-tag-within", new Command.Write(origin, 5_000, tag.limitedTo(List.of(PRICES))));
         commands.put("command-v6-share", new Command.Share(100, 12));
+        commands.put("command-v6-unshare", new Command.Unshare(100, PRICES));
+        commands.put(
+                "command-v6-invalidate-fingerprint",
+                new Command.Write(
+                        origin,
+                        5_000,
+                        DataOperation.Invalidate.byFingerprint(new EntryName(PRICES, new Key("s:tea")), Tags.NONE, 7)));
+        commands.put(
+                "command-v6-invalidate-entry",
+                new Command.Write(
+                        origin, 5_000, DataOperation.Invalidate.onlyEntry(new EntryName(PRICES, new Key("s:tea")))));
         commands.put("command-v6-dismiss", new Command.Dismiss(100, List.of(4L), List.of(2L, 3L)));
         commands.put(
                 "command-v6-max-age", new Command.Write(origin, 5_000, new Administration.SetMaxAge(PRICES, 60_000)));

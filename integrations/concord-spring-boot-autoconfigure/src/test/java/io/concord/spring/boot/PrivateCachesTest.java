@@ -69,7 +69,7 @@ class PrivateCachesTest {
     }
 
     @Test
-    void beside_shared_values_an_eviction_clears_instead_of_logging_its_key() throws IOException {
+    void beside_shared_values_an_eviction_reaches_all_instances_without_logging_its_key() throws IOException {
         var shared =
                 company.start(token, "concord.cache.defaults.values=shared").load("logins", "alice", "old");
         var one = company.start(token).load("logins", "secret-key", "old");
@@ -78,11 +78,11 @@ class PrivateCachesTest {
         one.cache("logins").evict("secret-key");
         one.cache("logins").put("secret-put", "new");
 
-        assertThat(other.has("logins", "secret-key") || shared.has("logins", "alice"))
-                .isFalse();
+        assertThat(other.has("logins", "secret-key")).isFalse();
+        assertThat(shared.has("logins", "alice") && one.has("logins", "secret-put"))
+                .isTrue();
         assertThat(company.stored()).doesNotContain("secret-");
-        assertThat(company.log.toString())
-                .contains("is private, so each eviction clears it", "contents=private has no effect on cache 'logins'");
+        assertThat(company.log.toString()).contains("contents=private has no effect on cache 'logins'");
     }
 
     @Test

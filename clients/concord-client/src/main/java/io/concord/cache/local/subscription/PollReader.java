@@ -5,6 +5,7 @@ import io.concord.cache.local.values.LeasedValues;
 import io.concord.cache.local.values.SubscriberSafeguard;
 import io.concord.core.model.Namespace;
 import io.concord.core.operation.Invalidated;
+import io.concord.core.operation.Leftovers;
 import io.concord.core.operation.PolledCache;
 import io.concord.core.operation.Position;
 import io.concord.core.protocol.batch.BatchOutcome.PollResponse;
@@ -204,6 +205,12 @@ public final class PollReader {
     private void describe(LeasedValues cache, PolledCache polled, Position at, Tick now) {
         var cursor = cache.cursor;
         if (at.stamp() >= cursor.described.stamp()) {
+            cursor.leftovers = polled.relayed() ? polled.leftovers() : Leftovers.ALL;
+            if (polled.leftovers().entries()) {
+                cache.warnOnce(
+                        "still has shared entries, which slow down its evictions",
+                        "they are not evictable, so Concord keeps them. " + Leftovers.remedy(cache.namespace()));
+            }
             cursor.mode = polled.logged().isClosed() ? Mode.CLOSED : polled.relayed() ? Mode.RELAYED : Mode.LOGGED;
             cache.limitAge(polled.logged().maxAgeMillis());
         }

@@ -7,6 +7,7 @@ import io.concord.cache.local.values.SubscriberLease;
 import io.concord.cache.local.values.SubscriberSafeguard;
 import io.concord.cache.near.Alarm;
 import io.concord.core.model.Namespace;
+import io.concord.core.operation.Leftovers;
 import io.concord.core.operation.Outcome;
 import io.concord.core.operation.Subscribe;
 import io.concord.core.protocol.batch.BatchOperation;
@@ -80,7 +81,11 @@ public final class Subscriber {
     }
 
     private SubscriberState newState(boolean hasNotices) {
-        return new SubscriberState(connection.newClientName(), hasNotices, reader, safeguards, connection.nanoTime());
+        return new SubscriberState(newName(), hasNotices, reader, safeguards, connection.nanoTime());
+    }
+
+    public String newName() {
+        return connection.newClientName() + Leftovers.CLIENT_SUFFIX;
     }
 
     public SubscriberState state() {

@@ -1,5 +1,6 @@
 package io.concord.cache.local.values;
 
+import io.concord.core.operation.Leftovers;
 import io.concord.core.operation.Position;
 
 /**
@@ -20,6 +21,9 @@ public final class CacheCursor {
     }
 
     public volatile Mode mode = Mode.UNKNOWN;
+
+    /** A cache that is not known to be relayed may have all of them. */
+    public volatile Leftovers leftovers = Leftovers.ALL;
 
     /** Whether no call has read or changed the cache. */
     public volatile boolean isUnused = true;
@@ -45,6 +49,7 @@ public final class CacheCursor {
         if (mode != Mode.UNKNOWN) {
             firstReads.end();
         }
+        leftovers = Leftovers.ALL;
         mode = Mode.UNKNOWN;
         position = Position.BEGINNING;
         described = Position.BEGINNING;

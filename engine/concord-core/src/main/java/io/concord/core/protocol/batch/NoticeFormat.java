@@ -4,12 +4,15 @@ import io.concord.core.format.ByteReader;
 import io.concord.core.format.ByteWriter;
 import io.concord.core.format.FormatException;
 import io.concord.core.operation.Invalidated;
+import io.concord.core.operation.Leftovers;
 import io.concord.core.operation.Notice;
 import io.concord.core.operation.PolledCache;
 import io.concord.core.operation.Position;
 import io.concord.core.wire.EntryFormat;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 
 /**
  * The binary format of the messages about local values. A list is a u16 count and the elements.
@@ -25,6 +28,10 @@ import java.util.List;
  * </pre>
  */
 final class NoticeFormat {
+    // Earlier clients skip a slot with the stamp 0, and take a cache with leftovers for a logged one.
+    private static final Invalidated.Slot HAS_ENTRIES = new Invalidated.Slot(5, 0);
+    private static final Invalidated.Slot HAS_MARKS = new Invalidated.Slot(6, 0);
+
     private NoticeFormat() {}
 
     static ByteWriter write(ByteWriter out, BatchOperation.Listen listen) {
@@ -103,8 +110,9 @@ final class NoticeFormat {
     }
 
     private static void writeCache(ByteWriter out, PolledCache cache) {
-        EntryFormat.writeNamespace(out, cache.namespace()).bool(cache.relayed());
-        writeInvalidated(out, cache.logged());
+        EntryFormat.writeNamespace(out, cache.namespace())
+                .bool(cache.relayed() && !cache.leftovers().exist());
+        writeInvalidated(out, withLeftovers(cache.logged(), cache.leftovers()));
         writeInvalidated(out, cache.noticed());
         writeInvalidated(out, cache.open());
         var slots = cache.noticed().slots();
@@ -121,7 +129,31 @@ final class NoticeFormat {
         var logged = readInvalidated(in);
         var noticed = readInvalidated(in);
         var open = readInvalidated(in);
-        return new PolledCache(namespace, relayed, logged, withDigests(noticed, in.list(ByteReader::i64)), open);
+        var slots = new ArrayDeque<>(logged.slots());
+        var leftovers =
+                relayed ? Leftovers.NONE : new Leftovers(takeFirst(slots, HAS_ENTRIES), takeFirst(slots, HAS_MARKS));
+        return new PolledCache(
+                namespace,
+                relayed || leftovers.exist(),
+                leftovers.exist() ? new Invalidated(logged.all(), List.copyOf(slots), logged.maxAgeMillis()) : logged,
+                withDigests(noticed, in.list(ByteReader::i64)),
+                open,
+                leftovers);
+    }
+
+    private static boolean takeFirst(Queue<Invalidated.Slot> slots, Invalidated.Slot expected) {
+        return expected.equals(slots.peek()) && slots.remove(expected);
+    }
+
+    private static Invalidated withLeftovers(Invalidated logged, Leftovers leftovers) {
+        var slots = new ArrayList<>(logged.slots());
+        if (leftovers.marks()) {
+            slots.add(0, HAS_MARKS);
+        }
+        if (leftovers.entries()) {
+            slots.add(0, HAS_ENTRIES);
+        }
+        return new Invalidated(logged.all(), slots, logged.maxAgeMillis());
     }
 
     private static Invalidated withDigests(Invalidated plain, List<Long> digests) {

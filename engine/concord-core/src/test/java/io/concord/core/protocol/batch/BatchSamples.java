@@ -18,6 +18,7 @@ import io.concord.core.model.Value;
 import io.concord.core.operation.DataOperation;
 import io.concord.core.operation.DataOutcome;
 import io.concord.core.operation.Invalidated;
+import io.concord.core.operation.Leftovers;
 import io.concord.core.operation.Notice;
 import io.concord.core.operation.Outcome;
 import io.concord.core.operation.PolledCache;
@@ -159,6 +160,10 @@ final class BatchSamples {
         outcomes.put(
                 "news",
                 new BatchOutcome.PollResponse(12, new Position(8, 2, 9), true, 4, List.of(cache), Invalidated.NOTHING));
+        var moved = new PolledCache(USERS, true, invalidated, put, Invalidated.NOTHING, Leftovers.ALL);
+        outcomes.put(
+                "news-with-leftovers",
+                new BatchOutcome.PollResponse(12, new Position(8, 2, 9), true, 0, List.of(moved), Invalidated.NOTHING));
         outcomes.put("subscribed", new DataOutcome.Subscribed(12, 3));
         outcomes.put("stamped", new DataOutcome.Stamped(12, false, 7, true));
         outcomes.put("recalling", new Refusal.Recalling(12));

@@ -1,0 +1,99 @@
+package io.concord.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.concord.cli.dev.cluster.LocalCluster;
+import io.concord.cli.dev.keys.TokenGroup;
+import io.concord.it.presets.Shop;
+import io.concord.it.presets.Shop.Kind;
+import io.concord.it.presets.Traffic;
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Properties;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** Rolling deployments move caches of Spring, JCache and Hibernate to local values and back, while the application keeps writing. */
+@ExtendWith(SharedCluster.class)
+@Tag("long")
+class PresetMoveIT {
+    private final LocalCluster cluster;
+    private final String endpoints;
+
+    PresetMoveIT(LocalCluster cluster) {
+        this.cluster = cluster;
+        this.endpoints = cluster.endpoints().stream().map(URI::toString).collect(Collectors.joining(","));
+    }
+
+    @Test
+    void a_moved_cache_has_the_loads_of_a_new_one_and_never_a_stale_value() throws Exception {
+        var ofNewLocal = loadsOfNewCaches("local");
+        var ofNewShared = loadsOfNewCaches("shared");
+        try (var traffic = new Traffic("moved")) {
+            traffic.deploy(settings("shared"));
+            var atFirst = revision();
+            traffic.loadsOfOneRound();
+            assertThat(revision()).isNotEqualTo(atFirst);
+
+            traffic.deploy(settings("local"));
+            await("the loads of new local caches, without the Raft log")
+                    .atMost(Duration.ofMinutes(2))
+                    .untilAsserted(() -> {
+                        var revision = revision();
+                        assertThat(traffic.loadsOfOneRound()).isEqualTo(ofNewLocal);
+                        assertThat(revision()).isEqualTo(revision);
+                    });
+            for (int round = 0; round < 10; round++) {
+                assertThat(traffic.loadsOfOneRound()).isEqualTo(ofNewLocal);
+            }
+            assertThat(concord("doctor").out())
+                    .contains("concord cache evict moved.jcache --all")
+                    .doesNotContain("evict moved.spring", "evict moved.hibernate");
+
+            traffic.deploy(settings("shared"));
+            assertThat(traffic.loadsOfOneRound()).isEqualTo(ofNewShared);
+            assertThat(traffic.onlyCopy()).isEqualTo(Shop.ONLY_COPY);
+
+            System.out.printf("loads of a round: %s local, %s shared; %s%n", ofNewLocal, ofNewShared, traffic);
+            assertThat(traffic.staleReads()).isEmpty();
+        }
+    }
+
+    private Map<Kind, Long> loadsOfNewCaches(String preset) throws Exception {
+        try (var traffic = new Traffic("new-" + preset)) {
+            traffic.deploy(settings(preset));
+            return traffic.loadsOfOneRound();
+        }
+    }
+
+    private Properties settings(String preset) {
+        var settings = new Properties();
+        settings.put("concord.client.endpoints", endpoints);
+        settings.put("concord.client.token", SharedCluster.token(cluster, TokenGroup.WRITER));
+        settings.put("concord.client.preset", preset);
+        return settings;
+    }
+
+    /** Each mark and each removed entry raises it. */
+    private String revision() throws IOException {
+        return SharedCluster.client(cluster, "n1", TokenGroup.ADMIN)
+                .get("absent")
+                .headers()
+                .firstValue("Concord-Revision")
+                .orElseThrow();
+    }
+
+    private Shell.Ended concord(String... arguments) throws IOException {
+        return new Shell(Map.of(
+                        "CONCORD_ENDPOINTS",
+                        endpoints,
+                        "CONCORD_TOKEN",
+                        SharedCluster.token(cluster, TokenGroup.ADMIN)))
+                .concord(arguments);
+    }
+}
