@@ -4,7 +4,7 @@ import { defineConfig } from "eslint/config";
 import typescript from "typescript-eslint";
 
 export default defineConfig(
-    { ignores: ["target", "eslint.config.js", "closedSchemas.js"] },
+    { ignores: ["target", "eslint.config.js"] },
     js.configs.recommended,
     typescript.configs.strictTypeChecked,
     {

@@ -38,6 +38,7 @@ info:
     **Generated clients** encode a `/` in a path, which the server refuses. For keys with `/`, use `putEntryByQuery`,
     `getEntryByQuery`, `operateOnEntryByQuery` and `deleteEntries`. They take the key and the namespace in the query. Java
     clients need the generator options in docs/start/other-services.md, such as `--name-mappings java=javaRuntime`.
+    Go clients need `-p disallowAdditionalPropertiesIfNotPresent=false` to accept new members.
 servers:
   - url: /
     description: The node that serves this document
@@ -4907,7 +4908,6 @@ components:
         application/json:
           schema:
             type: object
-            additionalProperties: true
             required: [id]
             properties:
               id: { type: string }
@@ -4948,7 +4948,6 @@ components:
         application/json:
           schema:
             type: object
-            additionalProperties: true
             required: [id]
             properties:
               id: { type: integer, format: int64, minimum: 1 }
@@ -4986,7 +4985,6 @@ components:
         application/json:
           schema:
             type: object
-            additionalProperties: true
             required: [name, revision]
             properties:
               name: { type: string }
@@ -6124,7 +6122,6 @@ components:
     Problem:
       description: The error of a failed request (RFC 9457)
       type: object
-      additionalProperties: true
       required: [type, title, status, code, effect, detail]
       properties:
         type:
@@ -6183,7 +6180,6 @@ components:
     Entry:
       description: An entry. With `keys-only=true` it has `bytes` and no `value`.
       type: object
-      additionalProperties: true
       required: [key, contentType, revision, createRevision, version, author, lastModified]
       properties:
         namespace: { type: string, description: Missing only in the outcome of an earlier request }
@@ -6205,7 +6201,6 @@ components:
     Entries:
       description: A page of a range
       type: object
-      additionalProperties: true
       required: [revision, count, entries]
       properties:
         revision: { $ref: '#/components/schemas/Count' }
@@ -6223,7 +6218,6 @@ components:
           type: string
     Folder:
       type: object
-      additionalProperties: true
       required: [prefix, count]
       properties:
         prefix: { type: string, description: 'The common beginning of the keys, up to and including the separator' }
@@ -6237,7 +6231,6 @@ components:
     Version:
       description: A version of an entry. A deletion or an expiry has no `entry`.
       type: object
-      additionalProperties: true
       required: [namespace, key, kind, revision, time, author]
       properties:
         namespace: { type: string }
@@ -6251,7 +6244,6 @@ components:
         changes:
           description: With `by-commit`, the number of selected versions in this commit, by kind
           type: object
-          additionalProperties: true
           properties:
             created: { type: integer }
             updated: { type: integer }
@@ -6261,7 +6253,6 @@ components:
     Versions:
       description: A page of versions. `policy` is the one that applies to the key or prefix, if any.
       type: object
-      additionalProperties: true
       required: [revision, versions]
       properties:
         revision: { $ref: '#/components/schemas/Count' }
@@ -6271,7 +6262,6 @@ components:
     Difference:
       description: An entry in two states. `before` or `after` is missing if the entry does not exist in that state.
       type: object
-      additionalProperties: true
       required: [namespace, key, kind]
       properties:
         namespace: { type: string }
@@ -6281,14 +6271,12 @@ components:
         after: { $ref: '#/components/schemas/Entry' }
     Flags:
       type: object
-      additionalProperties: true
       required: [flags]
       properties:
         flags: { type: array, items: { $ref: '#/components/schemas/Flag' } }
         cursor: { type: string, description: Send it as `cursor` to get the next page. The last page has none. }
     Flag:
       type: object
-      additionalProperties: true
       required: [name, state, variants, hasOwnRules, mistakes]
       properties:
         name: { type: string }
@@ -6318,21 +6306,18 @@ components:
         text: { type: string, description: 'The whole flag. Not in lists, and not for a value that is not UTF-8.' }
     FlagVariant:
       type: object
-      additionalProperties: true
       required: [name]
       properties:
         name: { type: string }
         value: { type: string, description: 'The value as JSON, unless that has more than 1,000 characters' }
     FlagShare:
       type: object
-      additionalProperties: true
       required: [variant, percent]
       properties:
         variant: { type: string }
         percent: { type: number, minimum: 0, maximum: 100, description: Rounded to five digits }
     FlagMistake:
       type: object
-      additionalProperties: true
       required: [line, message, fatal]
       properties:
         line: { type: integer, minimum: 1 }
@@ -6345,7 +6330,6 @@ components:
     OfrepResult:
       description: The result of an evaluation, or an error. With the status 400 or 404, it also has the members of a `Problem`.
       type: object
-      additionalProperties: true
       properties:
         key: { type: string, description: Name of the flag }
         reason: { type: string, enum: [STATIC, DEFAULT, TARGETING_MATCH, DISABLED] }
@@ -6356,14 +6340,13 @@ components:
         errorDetails: { type: string }
     OfrepResults:
       type: object
-      additionalProperties: true
       required: [flags]
       properties:
         flags: { type: array, items: { $ref: '#/components/schemas/OfrepResult' } }
     FlagContext:
       description: The attributes of a user. `targetingKey` is a text that identifies the user. Long numbers stay exact.
       type: object
-      additionalProperties: true # With this comment, the guide's filter for MicroProfile keeps the line.
+      additionalProperties: true # Some builds remove the lines that end in "true". This comment keeps the line.
     FlagChange:
       type: object
       additionalProperties: false
@@ -6397,7 +6380,6 @@ components:
         value: { type: string, description: A text or a number as JSON }
     FlagEvaluation:
       type: object
-      additionalProperties: true
       required: [name, reason]
       properties:
         name: { type: string }
@@ -6407,7 +6389,6 @@ components:
         error: { type: string }
     Differences:
       type: object
-      additionalProperties: true
       required: [revision, differences]
       properties:
         revision: { $ref: '#/components/schemas/Count' }
@@ -6415,7 +6396,6 @@ components:
         cursor: { type: string, description: Send it as `cursor` to get the next page. The last page has none. }
     HistoryPolicy:
       type: object
-      additionalProperties: true
       required: [namespace, prefix]
       properties:
         namespace: { type: string }
@@ -6424,7 +6404,6 @@ components:
         age: { type: string, description: How long to keep a replaced version (ISO 8601); missing for no limit }
     HistoryPolicies:
       type: object
-      additionalProperties: true
       required: [revision, policies, changes, bytes, bytesMax]
       properties:
         revision: { $ref: '#/components/schemas/Count' }
@@ -6434,7 +6413,6 @@ components:
         bytesMax: { type: integer, format: int64, description: Memory above which the oldest versions are removed }
     HistoryChanged:
       type: object
-      additionalProperties: true
       required: [revision, existed, dropped]
       properties:
         revision: { $ref: '#/components/schemas/Count' }
@@ -6461,7 +6439,6 @@ components:
     Edited:
       description: The numbers of entries that an undo, import, copy or move has changed or left as they were
       type: object
-      additionalProperties: true
       required: [revision, created, updated, deleted, unchanged]
       properties:
         revision: { $ref: '#/components/schemas/Count' }
@@ -6484,7 +6461,6 @@ components:
       minimum: 1
     Evicted:
       type: object
-      additionalProperties: true
       required: [revision, deleted, localInstances, widened]
       properties:
         revision: { $ref: '#/components/schemas/Count' }
@@ -6500,7 +6476,6 @@ components:
         maxAge: { type: string, description: A time such as `5m` }
     MaxAge:
       type: object
-      additionalProperties: true
       required: [namespace, revision, deleted]
       properties:
         namespace: { type: string }
@@ -6510,14 +6485,12 @@ components:
         spared: { type: integer, format: int64, description: The plain entries of the namespace. Absent for 0. }
     CacheTable:
       type: object
-      additionalProperties: true
       required: [name, evicted]
       properties:
         name: { type: string, description: "`*` stands for changes that may concern every table, such as a procedure" }
         evicted: { type: integer, format: int64, description: The calls that have found their value outdated by this table since their instance started }
     CacheRemoval:
       type: object
-      additionalProperties: true
       required: [time, kind, by, count, entries]
       properties:
         time: { type: string, format: date-time }
@@ -6529,7 +6502,6 @@ components:
         reason: { type: string }
     RangeDeleted:
       type: object
-      additionalProperties: true
       required: [revision, deleted]
       properties:
         revision: { $ref: '#/components/schemas/Count' }
@@ -6557,7 +6529,6 @@ components:
         operator: { $ref: '#/components/schemas/NamespaceChoices' }
     Namespace:
       type: object
-      additionalProperties: true
       required: [namespace, entries, bytes]
       properties:
         namespace: { type: string }
@@ -6578,7 +6549,6 @@ components:
         The settings that the application or the operator has chosen. Both appear if the application has chosen any.
         In a request they set nothing, but a value that only repeats the application's does not become the operator's.
       type: object
-      additionalProperties: true
       properties:
         defaultTtl: { type: string }
         maxEntries: { $ref: '#/components/schemas/Count' }
@@ -6586,7 +6556,6 @@ components:
         evictable: { type: boolean }
     NamespaceReady:
       type: object
-      additionalProperties: true
       required: [namespace]
       properties:
         namespace: { type: string }
@@ -6596,14 +6565,12 @@ components:
         evictable: { type: boolean, description: Present if the request has set it }
     Namespaces:
       type: object
-      additionalProperties: true
       required: [revision, namespaces]
       properties:
         revision: { $ref: '#/components/schemas/Count' }
         namespaces: { type: array, items: { $ref: '#/components/schemas/Namespace' } }
     NamespaceDestroyed:
       type: object
-      additionalProperties: true
       required: [revision, existed, deleted]
       properties:
         revision: { $ref: '#/components/schemas/Count' }
@@ -6625,7 +6592,6 @@ components:
         lifetime: { type: string, description: "Whole seconds, at most 366 days, for example `90s`, `12h`, `30d` or `PT12H`" }
     TokenCreated:
       type: object
-      additionalProperties: true
       required: [id, name, groups, grants, key, created, expires, token]
       properties:
         id: { type: string }
@@ -6638,14 +6604,12 @@ components:
         token: { type: string, description: The token for the header `Authorization`. No other answer contains it. }
     Who:
       type: object
-      additionalProperties: true
       required: [issuer, subject]
       properties:
         issuer: { type: string }
         subject: { type: string }
     Token:
       type: object
-      additionalProperties: true
       required: [id, name, groups, grants, key, created, createdBy, expires, revoked]
       properties:
         id: { type: string }
@@ -6661,7 +6625,6 @@ components:
         revokedBy: { $ref: '#/components/schemas/Who' }
     Tokens:
       type: object
-      additionalProperties: true
       required: [revision, tokens]
       properties:
         revision: { $ref: '#/components/schemas/Count' }
@@ -6669,7 +6632,6 @@ components:
         cursor: { type: string, description: Send it as `cursor` to get the next page. The last page has none. }
     Keys:
       type: object
-      additionalProperties: true
       required: [revision, keys]
       properties:
         revision: { $ref: '#/components/schemas/Count' }
@@ -6677,7 +6639,6 @@ components:
           type: array
           items:
             type: object
-            additionalProperties: true
             required: [id, algorithm, publicKey, created, createdBy, signs]
             properties:
               id: { type: string, description: Thumbprint of the key (RFC 7638) }
@@ -6710,7 +6671,6 @@ components:
           description: "`true` also revokes the caller's own token. By default such a request gets 409."
     Revocation:
       type: object
-      additionalProperties: true
       required: [id, issuer]
       properties:
         id: { type: integer, format: int64, minimum: 1 }
@@ -6721,7 +6681,6 @@ components:
         forgotten: { type: string, format: date-time }
     Revocations:
       type: object
-      additionalProperties: true
       required: [revision, revocations]
       properties:
         revision: { $ref: '#/components/schemas/Count' }
@@ -6734,7 +6693,6 @@ components:
     Grant:
       description: Allows verbs on the keys that match a pattern
       type: object
-      additionalProperties: true
       required: [namespace, key, verbs]
       properties:
         namespace:
@@ -6751,7 +6709,6 @@ components:
       oneOf:
         - type: string
         - type: object
-          additionalProperties: true
           required: [issuer, subject]
           properties:
             issuer: { type: string }
@@ -6781,7 +6738,6 @@ components:
         grants: { type: array, minItems: 1, items: { $ref: '#/components/schemas/Grant' } }
     Rule:
       type: object
-      additionalProperties: true
       required: [name, revision, groups, subjects, anybody, grants]
       properties:
         name: { type: string }
@@ -6796,14 +6752,12 @@ components:
         grants: { type: array, items: { $ref: '#/components/schemas/Grant' } }
     Rules:
       type: object
-      additionalProperties: true
       required: [rulesRevision, rules]
       properties:
         rulesRevision: { $ref: '#/components/schemas/Count' }
         rules: { type: array, items: { $ref: '#/components/schemas/Rule' } }
     CachedEntries:
       type: object
-      additionalProperties: true
       description: The result of a search in caches
       required: [entries, more, incomplete, unanswered]
       properties:
@@ -6814,7 +6768,6 @@ components:
         private: { type: array, items: { type: string }, description: Caches whose instances show no keys and values }
     CachedEntry:
       type: object
-      additionalProperties: true
       description: An entry as people read it. The texts of `key`, `summary` and `value` can change between releases.
       required: [namespace, key, storedKey, summary]
       properties:
@@ -6833,7 +6786,6 @@ components:
         instances: { type: array, items: { type: string }, description: The instances that have this local value }
     CachedValue:
       type: object
-      additionalProperties: true
       description: A value or a part of it. It has `text`, `fields` or `hidden`.
       properties:
         name: { type: string }
@@ -6844,7 +6796,6 @@ components:
         truncated: { type: boolean, description: Whether fields are left out }
     Caches:
       type: object
-      additionalProperties: true
       required: [time, since, recentSeconds, caches]
       properties:
         time: { type: string, format: date-time }
@@ -6854,7 +6805,6 @@ components:
         caches: { type: array, items: { $ref: '#/components/schemas/Cache' } }
     Cache:
       type: object
-      additionalProperties: true
       required: [namespace, modes, applications, instanceCount, entries, bytes, localEntries, source, lastMinute, recent, hitRates, delays]
       properties:
         namespace: { type: string }
@@ -6891,7 +6841,6 @@ components:
         instances: { type: array, items: { $ref: '#/components/schemas/CacheInstance' } }
     CacheCounts:
       type: object
-      additionalProperties: true
       properties:
         time: { type: string, format: date-time, description: The beginning of a minute }
         hits: { type: integer, format: int64 }
@@ -6913,7 +6862,6 @@ components:
         droppedAsPrecaution: { type: integer, format: int64, description: Local values that were dropped because an eviction may have been lost }
     CacheSetting:
       type: object
-      additionalProperties: true
       required: [name, value, origin]
       properties:
         name: { type: string }
@@ -6923,7 +6871,6 @@ components:
         overriddenBy: { type: string, description: The setting because of which this one has no effect }
     CacheInstance:
       type: object
-      additionalProperties: true
       required: [id, name, subject, mode, state, delays]
       properties:
         id: { type: string }
@@ -6979,7 +6926,6 @@ components:
               text: { type: string }
     InstanceReportTaken:
       type: object
-      additionalProperties: true
       required: [known, questions]
       properties:
         known: { type: boolean, description: "If false, the next report should have all caches" }
@@ -6990,7 +6936,6 @@ components:
           type: array
           items:
             type: object
-            additionalProperties: true
             properties:
               namespace: { type: string }
               text: { type: string }
@@ -6999,7 +6944,6 @@ components:
           type: array
           items:
             type: object
-            additionalProperties: true
             properties:
               id: { type: integer, format: int64 }
               namespaces: { type: array, items: { type: string } }
@@ -7037,7 +6981,6 @@ components:
     Basis:
       description: A grant that applies, with its source
       type: object
-      additionalProperties: true
       required: [source, grant, resolvedKey, claims]
       properties:
         source: { type: string, enum: [role, rule, token] }
@@ -7056,7 +6999,6 @@ components:
     UnusableGrant:
       description: A grant that does not apply, because a claim is missing or cannot be used
       type: object
-      additionalProperties: true
       required: [source, grant, claim, reason]
       properties:
         source: { type: string, enum: [rule, token] }
@@ -7069,7 +7011,6 @@ components:
         reason: { type: string }
     Self:
       type: object
-      additionalProperties: true
       required: [subject, groups, admin, grants]
       properties:
         subject: { type: string }
@@ -7093,7 +7034,6 @@ components:
           items: { $ref: '#/components/schemas/Grant' }
     Decision:
       type: object
-      additionalProperties: true
       required: [allowed, rulesRevision, decidedBy, grants, unusableGrants]
       properties:
         allowed: { type: boolean }
@@ -7113,7 +7053,6 @@ components:
       minimum: 1
     LeaseAlive:
       type: object
-      additionalProperties: true
       required: [id, ttl]
       properties:
         id: { $ref: '#/components/schemas/LeaseId' }
@@ -7121,7 +7060,6 @@ components:
     Lease:
       description: A lease. A list of leases does not contain `entries`.
       type: object
-      additionalProperties: true
       required: [id, ttl, expires, owner]
       properties:
         id: { $ref: '#/components/schemas/LeaseId' }
@@ -7131,14 +7069,12 @@ components:
         entries: { type: array, items: { $ref: '#/components/schemas/EntryName' } }
     EntryName:
       type: object
-      additionalProperties: true
       required: [namespace, key]
       properties:
         namespace: { type: string }
         key: { type: string }
     Leases:
       type: object
-      additionalProperties: true
       required: [revision, leases]
       properties:
         revision: { $ref: '#/components/schemas/Count' }
@@ -7159,7 +7095,6 @@ components:
       minimum: 1
     HeldLock:
       type: object
-      additionalProperties: true
       required: [token, fence]
       properties:
         token: { $ref: '#/components/schemas/LockToken' }
@@ -7169,7 +7104,6 @@ components:
     LockPlace:
       description: A caller that holds a lock or waits for it. In an election it has a value, as in `Entry`.
       type: object
-      additionalProperties: true
       required: [owner, since]
       properties:
         token: { $ref: '#/components/schemas/LockToken' }
@@ -7185,7 +7119,6 @@ components:
         original: { type: string, description: "As in `Entry`" }
     Queue:
       type: object
-      additionalProperties: true
       required: [revision, holders, waiting]
       properties:
         revision: { $ref: '#/components/schemas/Count' }
@@ -7202,7 +7135,6 @@ components:
         metadata: { type: object, description: 'Other data for clients of the service, such as a zone' }
     RegisteredInstance:
       type: object
-      additionalProperties: true
       required: [service, id, address, port, metadata]
       properties:
         service: { $ref: '#/components/schemas/Name' }
@@ -7215,14 +7147,12 @@ components:
         lease: { $ref: '#/components/schemas/LeaseId' }
     Instances:
       type: object
-      additionalProperties: true
       required: [revision, instances]
       properties:
         revision: { $ref: '#/components/schemas/Count' }
         instances: { type: array, items: { $ref: '#/components/schemas/RegisteredInstance' } }
     Environment:
       type: object
-      additionalProperties: true
       required: [name, profiles, version, propertySources]
       properties:
         name: { type: string }
@@ -7236,14 +7166,12 @@ components:
           items: { $ref: '#/components/schemas/PropertySource' }
     PropertySource:
       type: object
-      additionalProperties: true
       required: [name, source]
       properties:
         name: { type: string }
         source: { type: object, additionalProperties: true, description: The properties in the order of their file }
     TargetGroup:
       type: object
-      additionalProperties: true
       required: [targets, labels]
       properties:
         targets: { type: array, items: { type: string }, description: 'The one instance of the group, as `host:port`' }
@@ -7318,7 +7246,6 @@ components:
         Outcome of an operation. Its members depend on `type`. For `token-recorded` and `signing-key-added`, `id` is a string,
         and `created` is the time.
       type: object
-      additionalProperties: true
       required: [type, revision]
       properties:
         type:
@@ -7364,7 +7291,6 @@ components:
         changes: { $ref: '#/components/schemas/Edited' }
     OutcomeOfRequest:
       type: object
-      additionalProperties: true
       required: [id, outcome]
       properties:
         id: { type: string }
@@ -7378,7 +7304,6 @@ components:
     Commit:
       description: Changes of one commit. This event has no field `event`.
       type: object
-      additionalProperties: true
       required: [revision, written, author, events]
       properties:
         revision: { $ref: '#/components/schemas/Count' }
@@ -7388,7 +7313,6 @@ components:
     Progress:
       description: "Data of the event `progress`: all selected changes up to this revision were sent."
       type: object
-      additionalProperties: true
       required: [revision]
       properties:
         revision: { $ref: '#/components/schemas/Count' }
@@ -7396,14 +7320,12 @@ components:
       description: |-
         Data of the events `cut` (the watcher was too slow) and `end` (the watch is over). Continue from `resumeRevision`.
       type: object
-      additionalProperties: true
       required: [reason, resumeRevision]
       properties:
         reason: { type: string }
         resumeRevision: { $ref: '#/components/schemas/Count' }
     Change:
       type: object
-      additionalProperties: true
       required: [type, namespace, key, author]
       properties:
         type: { type: string, enum: [put, delete, expire] }
@@ -7422,7 +7344,6 @@ components:
         previous: { $ref: '#/components/schemas/PreviousEntry' }
     PreviousEntry:
       type: object
-      additionalProperties: true
       required: [revision, author]
       properties:
         revision: { $ref: '#/components/schemas/Count' }
@@ -7438,7 +7359,6 @@ components:
         The cluster as this node sees it. Unknown values are left out. `entries` and `bytes` are also left out if the caller
         may not read everything.
       type: object
-      additionalProperties: true
       required: [node, cluster, status, role, term, commitIndex, appliedIndex, lastIndex, revision,
         memoryBytes, memoryBytesMax, uptimeMillis, version, formatLevel, majority, reachableVoters, members]
       properties:
@@ -7499,7 +7419,6 @@ components:
     Member:
       description: A member, as it last reported itself. Unknown values are left out.
       type: object
-      additionalProperties: true
       required: [id, address, voter, reachable]
       properties:
         id:
@@ -7531,7 +7450,6 @@ components:
     Checkup:
       description: The condition of all members, as one node has gathered it
       type: object
-      additionalProperties: true
       required: [node, findings, members, latencyBoundsMillis]
       properties:
         node:
@@ -7551,7 +7469,6 @@ components:
           items: { type: number, minimum: 0 }
     ExpiringToken:
       type: object
-      additionalProperties: true
       required: [application, id, endsAt]
       properties:
         application: { type: string, description: Name or subject of the token }
@@ -7560,7 +7477,6 @@ components:
     Fault:
       description: A reason why the cluster is not healthy
       type: object
-      additionalProperties: true
       required: [check, subject, severity, text]
       properties:
         check:
@@ -7579,7 +7495,6 @@ components:
     Finding:
       description: The result of one check for one subject
       type: object
-      additionalProperties: true
       required: [check, subject, result, measured]
       properties:
         check:
@@ -7603,7 +7518,6 @@ components:
     MemberCheckup:
       description: The figures of one member. Unknown values are left out.
       type: object
-      additionalProperties: true
       required: [id, uptimeMillis, memoryBytes, memoryBytesMax, disk, certificates, requests]
       properties:
         id:
@@ -7614,7 +7528,6 @@ components:
         disk:
           description: The disk of the data directory, and the log on it. Sizes in bytes; -1 if unknown.
           type: object
-          additionalProperties: true
           required: [freeBytes, totalBytes, logBytes]
           properties:
             freeBytes: { type: integer, format: int64, minimum: -1 }
@@ -7629,7 +7542,6 @@ components:
           type: array
           items:
             type: object
-            additionalProperties: true
             required: [port]
             properties:
               port: { type: string, enum: [https, cluster] }
@@ -7640,7 +7552,6 @@ components:
             For a rate, divide the difference between two checkups by the difference of `uptimeMillis`.
             Each request is a read (GET, HEAD, OPTIONS), a batch, or a write. `errors` counts those with a status of 500 or above.
           type: object
-          additionalProperties: true
           required: [reads, writes, batches, errors, latency]
           properties:
             reads: { $ref: '#/components/schemas/Count' }
@@ -7656,13 +7567,11 @@ components:
     Diagnosis:
       description: Diagnosis of a node. Unknown values are left out.
       type: object
-      additionalProperties: true
       required: [node, java, receivedAt, answeredAt, electionTimeoutMillis, clockSkewMillis, disk, certificates, peers]
       properties:
         store:
           description: Facts about the stored data. Missing if there is nothing to report.
           type: object
-          additionalProperties: true
           required: [evictableBytes, namespaces]
           properties:
             evictableBytes: { type: integer, format: int64, description: Approximate memory of the entries that the store may drop }
@@ -7717,7 +7626,6 @@ components:
           description: |-
             The disk of the data directory, the directory itself and the log in it. Sizes in bytes; -1 if unknown.
           type: object
-          additionalProperties: true
           required: [freeBytes, totalBytes, dataBytes, logBytes]
           properties:
             freeBytes: { type: integer, format: int64, minimum: -1 }
@@ -7727,7 +7635,6 @@ components:
         sync:
           description: Durations of the latest syncs of the log (fsync). `overMillis` is the time since the oldest of them.
           type: object
-          additionalProperties: true
           required: [count, overMillis, p50Millis, p99Millis, maxMillis]
           properties:
             count: { type: integer, format: int32, minimum: 1 }
@@ -7740,7 +7647,6 @@ components:
           type: array
           items:
             type: object
-            additionalProperties: true
             required: [port]
             properties:
               port: { type: string, enum: [https, cluster] }
@@ -7750,7 +7656,6 @@ components:
           type: array
           items:
             type: object
-            additionalProperties: true
             required: [id, address]
             properties:
               id: { type: string }
@@ -7781,7 +7686,6 @@ components:
         force: { type: boolean, description: "`true` replaces a store that is not empty. By default this gets 409." }
     RestoreUnderWay:
       type: object
-      additionalProperties: true
       required: [id, sequence]
       properties:
         id: { type: integer, format: int64, minimum: 1 }
@@ -7810,7 +7714,6 @@ components:
         part: { type: string, description: "One frame with tokens (docs/reference/backup-format.md), without its length, in base64" }
     TokensRestored:
       type: object
-      additionalProperties: true
       required: [valid, ended, leftOut]
       properties:
         valid: { type: integer, format: int32, minimum: 0, description: Tokens that the cluster accepts now }
@@ -7818,7 +7721,6 @@ components:
         leftOut: { type: integer, format: int32, minimum: 0, description: "Tokens of another secret, or beyond the limits of tokens and keys" }
     Restored:
       type: object
-      additionalProperties: true
       required: [revision, entries, namespaces, rules, rulesLeftOut, digest]
       properties:
         revision: { type: integer, format: int64, minimum: 1, description: Revision of all restored entries }
@@ -7837,13 +7739,11 @@ components:
           description: Caches that got entries, which may be old. Missing if the node has not applied the restore in time
     RestoreProgress:
       type: object
-      additionalProperties: true
       required: [revision]
       properties:
         revision: { type: integer, format: int64, minimum: 0 }
         restore:
           type: object
-          additionalProperties: true
           required: [id, sequence, entries, givenUp]
           properties:
             id: { type: integer, format: int64, minimum: 1 }
@@ -7852,7 +7752,6 @@ components:
             givenUp: { type: string, format: date-time, description: Time when the restore is cancelled unless a part arrives }
     Snapshot:
       type: object
-      additionalProperties: true
       required: [index]
       properties:
         index:
@@ -7862,7 +7761,6 @@ components:
           minimum: 0
     HandOver:
       type: object
-      additionalProperties: true
       properties:
         successor:
           description: Id of the member that becomes leader
@@ -7870,7 +7768,6 @@ components:
     Health:
       description: Result of health checks in the format of MicroProfile Health
       type: object
-      additionalProperties: true
       required: [status, checks]
       properties:
         status:
@@ -7880,7 +7777,6 @@ components:
           type: array
           items:
             type: object
-            additionalProperties: true
             required: [name, status]
             properties:
               name:

@@ -87,7 +87,7 @@ record OpenApiDocument(JsonNode root, Map<JsonNode, Schema> compiled) {
         var nodes = new ArrayList<JsonNode>();
         collect(whole, nodes);
         nodes.stream()
-                .filter(object -> object.has("properties") && object.has("additionalProperties"))
+                .filter(object -> object.has("properties") && object.has("type"))
                 .filter(object ->
                         EXTENSIBLE.stream().noneMatch(name -> object == whole.at("/components/schemas/" + name)))
                 .forEach(object -> ((ObjectNode) object).put("additionalProperties", false));

@@ -128,7 +128,10 @@ class OpenApiTest {
                 .noneMatch(member -> member.getValue().has("default"));
     }
 
-    /** A generated Go client refuses an unknown member unless the schema allows it explicitly. */
+    /**
+     * The keyword {@code additionalProperties} must be absent. With {@code false}, a generated Go client refuses an unknown member.
+     * With {@code true}, the models for Retrofit, Helidon and MicroProfile become maps, and their getters return {@code null}.
+     */
     @Test
     void every_answer_may_gain_members() {
         var reached = Collections.newSetFromMap(new IdentityHashMap<JsonNode, Boolean>());
@@ -136,7 +139,7 @@ class OpenApiTest {
 
         assertThat(reached.stream().filter(node -> node.has("properties") && node.has("type")))
                 .isNotEmpty()
-                .allMatch(schema -> schema.path("additionalProperties").asBoolean(false));
+                .noneMatch(schema -> schema.has("additionalProperties"));
     }
 
     private void follow(JsonNode node, Set<JsonNode> reached) {
