@@ -46,6 +46,10 @@ func main() {
 	check(must(locks.AcquireSemaphore(ctx, "go").Token(permit.Token).Execute()).Fence, permit.Fence)
 
 	must(client.ClusterAPI.ClusterStatus(ctx).Execute())
+
+	// An answer with unknown members
+	configuration.Servers = concord.ServerConfigurations{{URL: os.Getenv("LATER_RELEASE")}}
+	check(len(must(locks.GetLock(ctx, "later").Execute()).Holders), 1)
 	fmt.Println("done")
 }
 

@@ -65,4 +65,8 @@ assert any(b'"value":"green"' in line for line in iter(events.readline, b""))
 events.close()
 
 assert entries.delete_entries(prefix="config/python/").deleted == 2
+
+# An answer with unknown members
+later = concord.ApiClient(concord.Configuration(host=os.environ["LATER_RELEASE"]))
+assert len(concord.CoordinationApi(later).get_lock("later").holders) == 1
 print("done")

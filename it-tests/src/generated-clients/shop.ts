@@ -67,6 +67,10 @@ async function main() {
   check((await (await new concord.ClusterApi(configuration).backUp()).text()).includes("protected"), true);
 
   check((await entries.deleteEntries({ prefix: "config/typescript/" }))?.deleted, 2);
+
+  // An answer with unknown members
+  const later = new concord.CoordinationApi(new concord.Configuration({ basePath: process.env.LATER_RELEASE }));
+  check((await later.getLock({ name: "later" })).holders.length, 1);
   console.log("done");
 }
 

@@ -39,6 +39,7 @@ public class Shop {
         shop.lock();
         shop.count();
         shop.readFlag();
+        shop.readUnknownMembers();
         shop.concord.watch(shop.name + "/", 1, shop::follow);
     }
 
@@ -109,6 +110,11 @@ public class Shop {
                         .resolveFlag(name, null, null, null, new OfrepRequest())
                         .getValue(),
                 false);
+    }
+
+    private void readUnknownMembers() throws Exception {
+        var later = new Connection(System.getenv("LATER_RELEASE"), "unused").api(CoordinationApi.class);
+        check(later.getLock("later", null, null).getHolders().size(), 1);
     }
 
     /** Reads an earlier change and a new one. Then it ends the program, because a watch has no end. */

@@ -75,5 +75,66 @@
         </dependency>
       </dependencies>
     </profile>
+    <profile>
+      <id>retrofit</id>
+      <dependencies>
+        <dependency>
+          <groupId>com.squareup.retrofit2</groupId>
+          <artifactId>converter-gson</artifactId>
+          <version>2.11.0</version>
+        </dependency>
+        <dependency>
+          <groupId>com.squareup.retrofit2</groupId>
+          <artifactId>converter-scalars</artifactId>
+          <version>2.11.0</version>
+        </dependency>
+        <dependency>
+          <groupId>io.gsonfire</groupId>
+          <artifactId>gson-fire</artifactId>
+          <version>1.9.0</version>
+        </dependency>
+        <dependency>
+          <groupId>org.apache.oltu.oauth2</groupId>
+          <artifactId>org.apache.oltu.oauth2.client</artifactId>
+          <version>1.0.1</version>
+        </dependency>
+        <dependency>
+          <groupId>org.openapitools</groupId>
+          <artifactId>jackson-databind-nullable</artifactId>
+          <version>0.2.13</version>
+        </dependency>
+      </dependencies>
+    </profile>
+    <!-- Helidon 4 needs Java 21. -->
+    <profile>
+      <id>helidon</id>
+      <dependencies>
+        <dependency>
+          <groupId>io.helidon.microprofile.rest-client</groupId>
+          <artifactId>helidon-microprofile-rest-client</artifactId>
+          <version>3.2.11</version>
+        </dependency>
+        <dependency>
+          <groupId>io.helidon.microprofile.config</groupId>
+          <artifactId>helidon-microprofile-config</artifactId>
+          <version>3.2.11</version>
+        </dependency>
+        <dependency>
+          <groupId>org.glassfish.jersey.ext.cdi</groupId>
+          <artifactId>jersey-cdi1x</artifactId>
+          <version>3.0.14</version>
+        </dependency>
+        <dependency>
+          <groupId>org.glassfish.jersey.media</groupId>
+          <artifactId>jersey-media-json-jackson</artifactId>
+          <version>3.0.14</version>
+        </dependency>
+        <dependency>
+          <groupId>org.openapitools</groupId>
+          <artifactId>jackson-databind-nullable</artifactId>
+          <version>0.2.13</version>
+        </dependency>
+      </dependencies>
+    </profile>
   </profiles>
 </project>

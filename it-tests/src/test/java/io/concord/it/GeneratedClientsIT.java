@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -97,22 +98,47 @@ class GeneratedClientsIT {
     @CsvSource({"native, native", "resteasy, microprofile", "jersey, microprofile"})
     void a_java_client_puts_gets_lists_transacts_locks_and_follows_changes(String name, String library)
             throws Exception {
-        maven(
-                "-f it-tests/src/generated-clients/java dependency:copy-dependencies -P" + name,
-                WORK.resolve(name + "/lib"));
-        var compiler = new ArrayList<>(List.of(
-                JAVA + "c",
-                PROGRAMS.resolve("java/Shop.java").toString(),
-                connection(library).toString()));
-        try (var files = Files.walk(WORK.resolve(library + "/src/main/java"))) {
-            files.filter(Files::isRegularFile).map(Path::toString).forEach(compiler::add);
-        }
-        var classPath = "-cp " + name + "/classes" + File.pathSeparator + name + "/lib/*";
-        run(command(
-                classPath + " -proc:none -encoding UTF-8 -d " + name + "/classes", compiler.toArray(String[]::new)));
+        var classPath = compile(name, library, PROGRAMS.resolve("java/Shop.java"), connection(library));
 
         assertThat(runWithStore(classPath + " -Djava.io.tmpdir=" + name + " Shop " + name, JAVA))
                 .contains("done");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "retrofit, java --library retrofit2 -p useJakartaEe=true",
+        // Jersey cannot send a header of the type OffsetDateTime.
+        "helidon, java-helidon-client --library mp -p helidonVersion=3.2.11 -p dateLibrary=legacy"
+    })
+    void a_client_of_retrofit_or_helidon_reads_the_fence_and_the_holders_of_a_lock(String name, String generator)
+            throws Exception {
+        generate(generator, name);
+        var classPath = compile(name, name, PROGRAMS.resolve("java/" + name + "/Locks.java"));
+
+        assertThat(runWithStore(classPath + " Locks", JAVA)).contains("done");
+    }
+
+    /**
+     * Compiles a program with a generated client, and returns the option for its class path.
+     *
+     * @param profile the profile with the libraries
+     * @param client the folder of the generated client
+     */
+    private static String compile(String profile, String client, Path... program)
+            throws IOException, InterruptedException {
+        maven(
+                "-f it-tests/src/generated-clients/java dependency:copy-dependencies -P" + profile,
+                WORK.resolve(profile + "/lib"));
+        var compiler = new ArrayList<>(List.of(JAVA + "c"));
+        try (var files = Files.walk(WORK.resolve(client + "/src/main/java"))) {
+            Stream.concat(Stream.of(program), files.filter(Files::isRegularFile))
+                    .map(Path::toString)
+                    .forEach(compiler::add);
+        }
+        var classPath = "-cp " + profile + "/classes" + File.pathSeparator + profile + "/lib/*";
+        run(command(
+                classPath + " -proc:none -encoding UTF-8 -d " + profile + "/classes", compiler.toArray(String[]::new)));
+        return classPath;
     }
 
     @Test
@@ -153,15 +179,30 @@ class GeneratedClientsIT {
     }
 
     private static void generate(String generator, String folder) throws IOException, InterruptedException {
-
-        run(command("-jar openapi-generator-cli.jar generate -i openapi.yaml -g " + generator + " -o " + folder, JAVA));
+        // Helidon's generator asks a website for its versions. Without host names, it uses its own list.
+        Files.writeString(WORK.resolve("no-hosts"), "");
+        run(command(
+                "-jar openapi-generator-cli.jar generate -i openapi.yaml -g " + generator + " -o " + folder,
+                JAVA,
+                "-Djdk.net.hosts.file=no-hosts"));
     }
 
+    /** Runs a program with the store, and with a {@link LaterRelease} that shows a lock with one holder. */
     private String runWithStore(String words, String... first) throws IOException, InterruptedException {
         var program = command(words, first);
         program.environment().put("CONCORD_ENDPOINTS", host.endpoint().toString());
         program.environment().put("CONCORD_TOKEN", host.store().token());
-        return run(program);
+        try (var later = new LaterRelease(heldLock())) {
+            program.environment().put("LATER_RELEASE", later.endpoint());
+            return run(program);
+        }
+    }
+
+    private String heldLock() throws IOException {
+        var writer = host.client(TokenGroup.WRITER);
+        // From the second program on, the lock is held already.
+        writer.send("POST", "/v1/locks/later?ttl=1h", null);
+        return Client.text(writer.send("GET", "/v1/locks/later", null));
     }
 
     /** @param first the words that come before the others and can contain spaces */
