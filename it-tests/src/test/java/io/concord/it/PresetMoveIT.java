@@ -1,6 +1,7 @@
 package io.concord.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
 import static org.awaitility.Awaitility.await;
 
 import io.concord.cli.dev.cluster.LocalCluster;
@@ -22,6 +23,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(SharedCluster.class)
 @Tag("long")
 class PresetMoveIT {
+    private static final int ROUNDS = 20;
+
     private final LocalCluster cluster;
     private final String endpoints;
 
@@ -36,38 +39,44 @@ class PresetMoveIT {
         var ofNewShared = loadsOfNewCaches("shared");
         try (var traffic = new Traffic("moved")) {
             traffic.deploy(settings("shared"));
-            var atFirst = revision();
-            traffic.loadsOfOneRound();
-            assertThat(revision()).isNotEqualTo(atFirst);
+            assertThat(changesTheStore(traffic)).isTrue();
 
             traffic.deploy(settings("local"));
-            await("the loads of new local caches, without the Raft log")
+            await("evictions without the Raft log")
                     .atMost(Duration.ofMinutes(2))
-                    .untilAsserted(() -> {
-                        var revision = revision();
-                        assertThat(traffic.loadsOfOneRound()).isEqualTo(ofNewLocal);
-                        assertThat(revision()).isEqualTo(revision);
-                    });
-            for (int round = 0; round < 10; round++) {
-                assertThat(traffic.loadsOfOneRound()).isEqualTo(ofNewLocal);
-            }
+                    .until(() -> !changesTheStore(traffic));
+            assertSimilar("local", traffic.loads(ROUNDS), ofNewLocal);
             assertThat(concord("doctor").out())
                     .contains("concord cache evict moved.jcache --all")
                     .doesNotContain("evict moved.spring", "evict moved.hibernate");
 
             traffic.deploy(settings("shared"));
-            assertThat(traffic.loadsOfOneRound()).isEqualTo(ofNewShared);
+            assertSimilar("shared", traffic.loads(ROUNDS), ofNewShared);
             assertThat(traffic.onlyCopy()).isEqualTo(Shop.ONLY_COPY);
 
-            System.out.printf("loads of a round: %s local, %s shared; %s%n", ofNewLocal, ofNewShared, traffic);
+            System.out.println(traffic);
             assertThat(traffic.staleReads()).isEmpty();
         }
+    }
+
+    /** The loads of new caches vary, too, because an instance stores no load while a busy writer's announcement is open. */
+    private static void assertSimilar(String preset, Map<Kind, Long> moved, Map<Kind, Long> ofNew) {
+        System.out.printf("loads with preset=%s: %s after the move, %s in new caches%n", preset, moved, ofNew);
+        assertThat(moved)
+                .allSatisfy((kind, loads) ->
+                        assertThat(loads).as("loads of %s", kind).isCloseTo(ofNew.get(kind), withinPercentage(10)));
+    }
+
+    private boolean changesTheStore(Traffic traffic) throws IOException {
+        var before = revision();
+        traffic.loads(1);
+        return !revision().equals(before);
     }
 
     private Map<Kind, Long> loadsOfNewCaches(String preset) throws Exception {
         try (var traffic = new Traffic("new-" + preset)) {
             traffic.deploy(settings(preset));
-            return traffic.loadsOfOneRound();
+            return traffic.loads(ROUNDS);
         }
     }
 

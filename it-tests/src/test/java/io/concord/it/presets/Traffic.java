@@ -109,26 +109,34 @@ public final class Traffic implements AutoCloseable {
         }
     }
 
-    /** Updates each of the quiet rows, and then reads them all three times in both instances. Returns the loads of these reads. */
-    public Map<Kind, Long> loadsOfOneRound() {
+    /** In each round, updates the quiet rows, and then reads them three times in both instances. Returns the loads of these reads. */
+    public Map<Kind, Long> loads(int rounds) {
         var loads = new EnumMap<Kind, Long>(Kind.class);
         for (var kind : Kind.values()) {
-            quietRows().forEach(id -> read(shops.get(1), kind, id));
-            quietRows().forEach(id -> write(shops.get(0), kind, id));
-            long before = loads(kind);
-            for (int pass = 0; pass < 3; pass++) {
-                shops.forEach(shop -> quietRows().forEach(id -> read(shop, kind, id)));
-            }
-            loads.put(kind, loads(kind) - before);
+            loads.put(
+                    kind,
+                    IntStream.range(0, rounds)
+                            .mapToLong(round -> loadsOfOneRound(kind))
+                            .sum());
         }
         return loads;
+    }
+
+    private long loadsOfOneRound(Kind kind) {
+        quietRows().forEach(id -> read(shops.get(1), kind, id));
+        quietRows().forEach(id -> write(shops.get(0), kind, id));
+        long before = loadsSoFar(kind);
+        for (int pass = 0; pass < 3; pass++) {
+            shops.forEach(shop -> quietRows().forEach(id -> read(shop, kind, id)));
+        }
+        return loadsSoFar(kind) - before;
     }
 
     private static IntStream quietRows() {
         return IntStream.range(BUSY_ROWS, Rows.COUNT);
     }
 
-    private long loads(Kind kind) {
+    private long loadsSoFar(Kind kind) {
         return quietRows().mapToLong(id -> rows.row(kind, id).loads.get()).sum();
     }
 

@@ -49,7 +49,8 @@ class UnsharedCachesTest {
 
     @ParameterizedTest
     @CsvSource({"9, NO, 'lock,s:put', true", "9, YES, lock, true", "8, NO, 'lock,s:put', false"})
-    void after_a_quiet_minute_only_the_evictable_values_go(int level, Evictable evictable, String kept, boolean isRelayed) {
+    void after_a_quiet_minute_only_the_evictable_values_go(
+            int level, Evictable evictable, String kept, boolean isRelayed) {
         move(level, evictable);
 
         pass(55, () -> {});
@@ -63,10 +64,14 @@ class UnsharedCachesTest {
     @Test
     void an_idle_instance_with_shared_values_keeps_its_entries_until_it_has_stopped() {
         move(FormatLevel.NINTH, Evictable.YES);
-        var shared = new InstanceReport.Cache(PRICES, "shared", List.of(), CacheCounts.NONE, 0, "", false, List.of(), KeyKinds.UNKNOWN);
+        var shared = new InstanceReport.Cache(
+                PRICES, "shared", List.of(), CacheCounts.NONE, 0, "", false, List.of(), KeyKinds.UNKNOWN);
         var instance = new ClientInstance("1", "shop", "web-1", 7, "1");
 
-        pass(300, () -> use.reports().accept(Author.CONCORD, new InstanceReport(instance, now, List.of(shared), List.of())));
+        pass(
+                300,
+                () -> use.reports()
+                        .accept(Author.CONCORD, new InstanceReport(instance, now, List.of(shared), List.of())));
         assertThat(keys()).hasSize(3);
         assertThat(isRelayed()).isFalse();
         pass(30, () -> {});
@@ -108,17 +113,25 @@ class UnsharedCachesTest {
 
     private List<String> keys() {
         var entries = keyspace.view().range(PRICES, KeyRange.ALL);
-        return StreamSupport.stream(entries.spliterator(), false).map(entry -> entry.key().text()).toList();
+        return StreamSupport.stream(entries.spliterator(), false)
+                .map(entry -> entry.key().text())
+                .toList();
     }
 
     private void put(String key, Tag tag) {
         write(new DataOperation.Put(
-                new EntryName(PRICES, new Key(key)), Value.of(new byte[1], "text/plain"), Precondition.none(), Expiry.never(), false, Tags.of(tag.text())));
+                new EntryName(PRICES, new Key(key)),
+                Value.of(new byte[1], "text/plain"),
+                Precondition.none(),
+                Expiry.never(),
+                false,
+                Tags.of(tag.text())));
     }
 
     private void write(DataOperation operation) {
         now++;
-        var origin = new Origin(Author.CONCORD, Optional.empty(), new RequestId("r" + now), now, now, LeasePermissions.OWN, 0);
+        var origin = new Origin(
+                Author.CONCORD, Optional.empty(), new RequestId("r" + now), now, now, LeasePermissions.OWN, 0);
         keyspace.apply(now, new Command.Write(origin, Command.Write.NO_DEADLINE, operation));
     }
 }
