@@ -19,7 +19,7 @@ record ServerRelease(Path war, Path classes, Path core) {
     private static final Duration BUILD_TIMEOUT = Duration.ofMinutes(20);
 
     /** The newest release. */
-    static final String LAST = "511b30ff";
+    static final String LAST = "18474ce6";
 
     /** The newest release of format level 7, whose shared caches never drop a load. */
     static final String LEVEL_7 = "6cdb2fb2";

@@ -11,6 +11,7 @@ import java.io.ObjectInputStream;
 import java.io.Serializable;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -155,6 +156,24 @@ class OrderOfCallsTest {
         try (var in = new ObjectInputStream(new ByteArrayInputStream(bytes, 1, bytes.length - 1))) {
             assertThat(in.readObject()).isEqualTo(List.of(Brand.GOLD));
         }
+    }
+
+    /** Release 10 has written these bytes. */
+    @Test
+    void an_enum_that_names_a_subtype_keeps_its_released_form() {
+        var released = HexFormat.of()
+                .parseHex("76aced01057e72002e696f2e636f6e636f72642e6a63616368652e636f6465632e4f726465724f66"
+                        + "43616c6c7354657374244272616e640000000000000000120000773073002d696f2e636f6e636f72"
+                        + "642e6a63616368652e636f6465632e4f726465724f6643616c6c735465737424436172647872000e"
+                        + "6a6176612e6c616e672e456e756d00000000000000001200007870740004474f4c44");
+        var application = new Application(List.of(Payment.class), Object.class, "", true);
+        var writer = application.start().get(0);
+        writer.encode(CARD);
+
+        var stored = writer.encode(Brand.GOLD);
+
+        assertThat(stored.toByteArray()).isEqualTo(released);
+        assertThat(application.start().get(0).decode(stored)).isEqualTo(Brand.GOLD);
     }
 
     @Test
