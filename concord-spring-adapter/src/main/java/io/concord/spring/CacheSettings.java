@@ -364,6 +364,15 @@ public record CacheSettings(
         }
     }
 
+    /** Lets the start warn if these defaults leave the expiry to Caffeine's time to idle, because most caches open at their first use. */
+    void warnAsDefaults(javax.cache.CacheManager manager) {
+        if (timeToLive.isEmpty() && !followDatabase && manager instanceof EngineManager own) {
+            var all = new HashMap<>(atCreation());
+            eviction.evictable().ifPresent(evictable -> all.put("evictable", evictable.toString()));
+            own.warnOfDefaultIdleTime(all);
+        }
+    }
+
     /** Gives expiry, sizes, {@code values} and {@code onUnavailable} to a cache that other code has created. The cache's own expiry policy overrides the expiry. */
     public void applyTo(ConcordCache<?, ?> cache) {
         cache.resultModeByDefault(values, outageChoice());

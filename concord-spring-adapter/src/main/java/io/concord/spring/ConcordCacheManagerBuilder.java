@@ -185,6 +185,7 @@ public final class ConcordCacheManagerBuilder {
             client.close();
             throw e;
         }
+        defaults.warnAsDefaults(client.manager());
         return client.configured(this::settings, statistics);
     }
 

@@ -37,8 +37,14 @@ final class CacheDefinitions {
 
     private final AtomicBoolean warnedOfSharing = new AtomicBoolean();
 
-    /** @param hasTypes false if neither the file nor the application has chosen the types */
-    record Definition<K, V>(Configuration<K, V> configuration, TierSizes size, boolean hasTypes) {}
+    /**
+     * The configuration of a new cache.
+     *
+     * @param hasTypes false if neither the file nor the application has chosen the types
+     * @param adoptsIdleTime whether the expiry is another provider's time to idle
+     */
+    record Definition<K, V>(
+            Configuration<K, V> configuration, TierSizes size, boolean hasTypes, boolean adoptsIdleTime) {}
 
     CacheDefinitions(ManagerEnvironment environment) {
         this.environment = environment;
@@ -133,7 +139,7 @@ final class CacheDefinitions {
                         "cache '" + name
                                 + "' ignores the other provider's expiry and size: its entries cannot be computed again");
             }
-            return new Definition<>(configuration, TierSizes.NONE, hasTypes);
+            return new Definition<>(configuration, TierSizes.NONE, hasTypes, false);
         }
         // The client's time to live applies to a cache with the eternal policy.
         settings.expiry()
@@ -141,7 +147,7 @@ final class CacheDefinitions {
                         hasTimeToLive(name)
                                 ? EternalExpiryPolicy.factoryOf()
                                 : new FactoryBuilder.SingletonFactory<>(policy)));
-        return new Definition<>(configuration, settings.size(), hasTypes);
+        return new Definition<>(configuration, settings.size(), hasTypes, settings.hasTimeToIdle());
     }
 
     /** Returns whether the cache has local values. Warns once if the application has not chosen. */

@@ -64,6 +64,7 @@ record CacheFactory(
         var policy = Objects.requireNonNull(complete.getExpiryPolicyFactory().create(), "expiry policy");
         var settings =
                 new SetupResolver(sources(given, complete, policy).withTiers(definition.size()), environment.near());
+        noteIdleTime(settings, definition);
         var setup = settings.ofSharedValues();
         var watch = new SharedWatch(observer -> environment.connection().watch(namespace, observer), threads.timer());
         var store = store(namespace, configuration, settings, near(namespace, setup, watch));
@@ -110,6 +111,15 @@ record CacheFactory(
         listeners.bind(new CacheListeners<>(
                 new EventSource<>(cache, namespace, store.keys(), store.values(), watch, environment.timeout())));
         return opened(cache, complete, watch, configurer);
+    }
+
+    private void noteIdleTime(SetupResolver settings, CacheDefinitions.Definition<?, ?> definition) {
+        if (definition.adoptsIdleTime()) {
+            settings.noteAdoptedIdleTime("Caffeine's expireAfterAccess or Ehcache's tti from its configuration");
+        }
+        if (manager.hasWarnedOfIdleTime) {
+            settings.noteWarningOfDefaults();
+        }
     }
 
     /** A configuration without a policy has the standard factory of the eternal one. The client's time to live overrides any eternal policy. */

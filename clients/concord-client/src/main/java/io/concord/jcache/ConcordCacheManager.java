@@ -97,6 +97,7 @@ final class ConcordCacheManager implements EngineManager, ConcordCaches, Embedde
     private final Set<ClusteredCache<?, ?>> untyped = ConcurrentHashMap.newKeySet();
 
     private final AtomicBoolean hasSuggestedPreset = new AtomicBoolean();
+    volatile boolean hasWarnedOfIdleTime;
     private volatile boolean closed;
     private volatile Optional<Reporter> reporter = Optional.empty();
 
@@ -182,6 +183,14 @@ final class ConcordCacheManager implements EngineManager, ConcordCaches, Embedde
     }
 
     @Override
+    public synchronized void warnOfDefaultIdleTime(Map<String, String> settings) {
+        if (!hasWarnedOfIdleTime) {
+            var all = environment.sources("*").createdByFramework(SettingLayer.ofFramework(settings));
+            hasWarnedOfIdleTime = new SetupResolver(all, environment.near()).warnOfDefaultIdleTime();
+        }
+    }
+
+    @Override
     public Cache<Object, Object> createCache(
             String name, Configuration<Object, Object> configuration, Map<String, String> settings) {
         return create(environment.sources(name).createdByFramework(SettingLayer.ofFramework(settings)), configuration);
@@ -199,6 +208,14 @@ final class ConcordCacheManager implements EngineManager, ConcordCaches, Embedde
                                 .ofLocalRegion(
                                         SettingLayer.ofFramework(settings), SettingLayer.ofFramework(localDefaults)),
                         new MutableConfiguration<>());
+    }
+
+    @Override
+    public void noteAdoptedIdleTime(String name, String place) {
+        var cache = caches.get(name);
+        if (cache != null) {
+            cache.open().settings().noteAdoptedIdleTime(place);
+        }
     }
 
     // Justification: a cache of a builder has no types.

@@ -31,6 +31,9 @@ public interface EngineManager extends DirectCache.Source {
     /** Throws if a cache with these settings could not open. */
     void checkDefaults(Map<String, String> settings);
 
+    /** Warns once if the caches with these settings adopt a time to idle for shared values. For a framework that opens its caches late. */
+    void warnOfDefaultIdleTime(Map<String, String> settings);
+
     /** Creates a cache that knows the settings from its beginning, as its near cache needs. */
     Cache<Object, Object> createCache(
             String name, Configuration<Object, Object> configuration, Map<String, String> settings);
@@ -42,6 +45,14 @@ public interface EngineManager extends DirectCache.Source {
      * @param localDefaults apply only to local values, where a time to idle costs no request
      */
     Cache<Object, Object> openLocalRegion(String name, Map<String, String> settings, Map<String, String> localDefaults);
+
+    /**
+     * Notes that the framework has taken the {@code time-to-idle} of an open cache from the settings of another provider. Call it before
+     * the first use of the cache, which then warns if its values are shared.
+     *
+     * @param place where the user finds that time, for messages
+     */
+    void noteAdoptedIdleTime(String name, String place);
 
     /**
      * Opens a local cache with the settings of the application's builder. They override all defaults, and yield to the properties that

@@ -53,6 +53,8 @@ public final class SetupResolver {
     private volatile CacheSetup shared;
     private volatile CacheSetup local;
     private volatile boolean usedDirectly;
+    private volatile boolean defaultsHaveWarned;
+    private volatile Optional<String> adoptedIdleTime = Optional.empty();
 
     public SetupResolver(CacheSources sources, NearSettings near) {
         this.name = sources.name();
@@ -109,6 +111,15 @@ public final class SetupResolver {
         } else {
             logExemption(setting + " has no effect on cache '" + name + "'");
         }
+    }
+
+    /**
+     * Notes that the time to idle of the creator or the framework was written for another cache provider.
+     *
+     * @param place where the user finds that time, for messages
+     */
+    public void noteAdoptedIdleTime(String place) {
+        adoptedIdleTime = Optional.of(place);
     }
 
     /** Adds a framework's sizes. */
@@ -226,11 +237,47 @@ public final class SetupResolver {
                     "its values are shared; set its max-entries, or max-entries=0 for no limit");
         }
         warnOfSharedLimits();
+        warnOfAdoptedIdleTime("cache '" + name + "'");
         if (local.isPrivate() && sources().chosen(CONTENTS).isPresent()) {
             ignored(
                     "contents=private",
                     "its keys and values are in the cluster; set values=local, or contents=visible for this cache");
         }
+    }
+
+    /**
+     * Warns if these settings, which stand for all caches, make each hit a write.
+     *
+     * @return whether it has warned
+     */
+    public boolean warnOfDefaultIdleTime() {
+        return !isLocal() && warnOfAdoptedIdleTime("each cache without its own expiry");
+    }
+
+    /** Notes that {@link #warnOfDefaultIdleTime} has warned, so that this cache does not repeat the warning. */
+    public void noteWarningOfDefaults() {
+        defaultsHaveWarned = true;
+    }
+
+    /** A time to idle was free in the old cache. A user who sets Concord's own {@code time-to-idle} has chosen its price. */
+    private boolean warnOfAdoptedIdleTime(String subject) {
+        boolean isChosen = sources()
+                .layer(ONE_CACHE)
+                .get(TIME_TO_IDLE)
+                .filter(ExpiryRules::isFinite)
+                .isPresent();
+        boolean isOfOldCache = shared.expiryChoice.source() == OLD_CACHE;
+        if (isChosen || shared.expiry().ignoresReads() || (isOfOldCache && defaultsHaveWarned)) {
+            return false;
+        }
+        var place = isOfOldCache
+                ? Optional.of(
+                        "expireAfterAccess in " + shared.find(TIME_TO_IDLE).origin())
+                : adoptedIdleTime;
+        place.ifPresent(line -> warn(subject + " has shared values and adopts " + line
+                + ", so each hit is a write to the cluster. Replace that time with a time to live, or set "
+                + key(TIME_TO_IDLE) + " to keep it"));
+        return place.isPresent();
     }
 
     private void warnOfSharedLimits() {

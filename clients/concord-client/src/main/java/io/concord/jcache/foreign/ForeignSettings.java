@@ -41,6 +41,11 @@ public record ForeignSettings(
         return new ForeignSettings(expiry, size, Optional.of(false), statistics, management);
     }
 
+    /** Returns whether the only expiry is a time to idle. */
+    public boolean hasTimeToIdle() {
+        return expiry.filter(TouchedExpiryPolicy.class::isInstance).isPresent();
+    }
+
     static ExpiryPolicy timeToLive(Duration time) {
         return new ModifiedExpiryPolicy(inMillis(time));
     }

@@ -24,6 +24,7 @@ import org.ehcache.config.units.MemoryUnit;
 import org.ehcache.event.EventType;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.redisson.config.Config;
 import org.redisson.jcache.configuration.RedissonConfiguration;
@@ -76,6 +77,33 @@ class ForeignObjectTest extends OpeningFixture {
             assertThat(configuration(local(given)).getExpiryPolicyFactory().create())
                     .isEqualTo(new TouchedExpiryPolicy(javax.cache.expiry.Duration.ONE_HOUR));
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"preset=shared, 2", "caches.*.time-to-idle=1h, 0", "caches.*.time-to-live=1h, 0"})
+    void an_adopted_time_to_idle_of_shared_values_gets_one_warning(String setting, int expected) {
+        var manager = manager("values=shared", setting);
+        var idle = new MutableConfiguration<>()
+                .setExpiryPolicyFactory(TouchedExpiryPolicy.factoryOf(javax.cache.expiry.Duration.ONE_HOUR));
+
+        Map.of(
+                        "ehcache",
+                        fromEhcacheCacheConfiguration(
+                                ehcache.withExpiry(ExpiryPolicyBuilder.timeToIdleExpiration(HOUR))),
+                        "caffeine",
+                        caffeine.setExpireAfterAccess(HOUR_NANOS),
+                        "standard",
+                        idle)
+                .forEach((name, configuration) -> {
+                    var cache = manager.createCache(name, configuration);
+                    cache.put("tea", 3);
+                    cache.get("tea");
+                });
+
+        assertThat(warnings)
+                .filteredOn(line -> line.contains("is a write"))
+                .hasSize(expected)
+                .allMatch(line -> line.contains("expireAfterAccess") && !line.contains("'standard'"));
     }
 
     @Test

@@ -166,6 +166,39 @@ class SettingsReachTest {
     }
 
     @ParameterizedTest
+    @CsvSource({
+        "concord.cache.preset=shared, 1, 1",
+        "concord.cache.preset=local concord.cache.caches.pages.preset=shared, 0, 1",
+        "concord.cache.preset=local, 0, 0",
+        "concord.cache.preset=none, 0, 0",
+        "concord.cache.preset=shared concord.cache.defaults.evictable=false, 0, 0",
+        "concord.cache.preset=shared concord.cache.defaults.time-to-live=never, 0, 0",
+        "concord.cache.preset=shared concord.cache.defaults.time-to-idle=1h, 0, 0",
+        "concord.cache.preset=shared concord.client.caches.*.time-to-idle=1h, 0, 0"
+    })
+    void the_log_warns_once_if_caffeines_time_to_idle_makes_each_hit_a_write(String settings, int atStart, int inAll) {
+        application("", settings + " spring.cache.caffeine.spec=expireAfterAccess=1h")
+                .run(context -> {
+                    assertThat(warningsOfWrites()).hasSize(atStart);
+
+                    var manager = context.getBean(org.springframework.cache.CacheManager.class);
+                    List.of("pages", "users")
+                            .forEach(name -> Objects.requireNonNull(manager.getCache(name))
+                                    .get(1));
+
+                    assertThat(warningsOfWrites())
+                            .hasSize(inAll)
+                            .allMatch(line -> line.contains("expireAfterAccess in spring.cache.caffeine.spec"));
+                });
+    }
+
+    private List<String> warningsOfWrites() {
+        return log.stream()
+                .filter(line -> line.matches("WARNING .* each hit is a write .*"))
+                .toList();
+    }
+
+    @ParameterizedTest
     @ValueSource(
             strings = {"spring.data.redis.database=3", "spring.data.redis.url=redis://alice:secret@localhost:6379/12"})
     void a_database_of_redis_gets_a_warning_with_the_remedy(String setting) {

@@ -199,6 +199,16 @@ abstract class SharedContract {
     }
 
     @Test
+    final void an_own_time_to_idle_gets_no_warning_of_writes() {
+        var cache = start("time-to-idle=1h");
+
+        cache.load("alice");
+        cache.load("alice");
+
+        assertThat(warnings.about(CACHE)).noneMatch(line -> line.contains("is a write"));
+    }
+
+    @Test
     final void a_refused_put_leaves_no_load() {
         var reader = start();
         reader.load("alice");

@@ -54,6 +54,9 @@ public final class QuarkusCache extends CaffeineCacheImpl {
         this.entries = EngineManager.of(manager)
                 .createCache(info.name, new MutableConfiguration<>(), settings)
                 .unwrap(ConcordCache.class);
+        if (settings.containsKey("time-to-idle")) {
+            EngineManager.of(manager).noteAdoptedIdleTime(info.name, "expire-after-access in quarkus.cache.caffeine");
+        }
         entries.useForResults(Eviction.UNSET, true);
         this.direct = new PlainDirectCache(entries, EngineManager.outageOf(manager), OPTIONS, thread);
         this.engine = direct.engine();

@@ -70,7 +70,12 @@ public record SecondLevelCache(String unit) implements HibernateOrmIntegrationRu
             var ifLocal = settings.containsKey("hibernate.cache." + region + ".expiration.max-idle")
                     ? Map.<String, String>of()
                     : DEFAULTS;
-            return EngineManager.of(getCacheManager()).openLocalRegion(prefix + qualify(region), own, ifLocal);
+            var manager = EngineManager.of(getCacheManager());
+            var cache = manager.openLocalRegion(prefix + qualify(region), own, ifLocal);
+            if (own.containsKey("time-to-idle")) {
+                manager.noteAdoptedIdleTime(cache.getName(), "expiration.max-idle in quarkus.hibernate-orm.cache");
+            }
+            return cache;
         }
 
         private Optional<Long> setting(String name) {
