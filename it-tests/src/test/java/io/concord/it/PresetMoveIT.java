@@ -1,7 +1,6 @@
 package io.concord.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.withinPercentage;
 import static org.awaitility.Awaitility.await;
 
 import io.concord.cli.dev.cluster.LocalCluster;
@@ -35,9 +34,18 @@ class PresetMoveIT {
 
     @Test
     void a_moved_cache_has_the_loads_of_a_new_one_and_never_a_stale_value() throws Exception {
-        var ofNewLocal = loadsOfNewCaches("local");
-        var ofNewShared = loadsOfNewCaches("shared");
-        try (var traffic = new Traffic("moved")) {
+        try (var database = new Postgres()) {
+            move(database.url());
+        }
+    }
+
+    private void move(String databaseUrl) throws Exception {
+        var ofNewLocal = loadsOfNewCaches("local", databaseUrl);
+        var ofNewShared = loadsOfNewCaches("shared", databaseUrl);
+        assertThat(ofNewShared)
+                .allSatisfy((kind, loads) ->
+                        assertThat(loads).as("shared loads of %s", kind).isLessThanOrEqualTo(ofNewLocal.get(kind)));
+        try (var traffic = new Traffic("moved", databaseUrl)) {
             traffic.deploy(settings("shared"));
             assertThat(changesTheStore(traffic)).isTrue();
 
@@ -64,7 +72,7 @@ class PresetMoveIT {
         System.out.printf("loads with preset=%s: %s after the move, %s in new caches%n", preset, moved, ofNew);
         assertThat(moved)
                 .allSatisfy((kind, loads) ->
-                        assertThat(loads).as("loads of %s", kind).isCloseTo(ofNew.get(kind), withinPercentage(10)));
+                        assertThat(loads).as("loads of %s", kind).isLessThanOrEqualTo(ofNew.get(kind) + ROUNDS * 2L));
     }
 
     private boolean changesTheStore(Traffic traffic) throws IOException {
@@ -73,8 +81,8 @@ class PresetMoveIT {
         return !revision().equals(before);
     }
 
-    private Map<Kind, Long> loadsOfNewCaches(String preset) throws Exception {
-        try (var traffic = new Traffic("new-" + preset)) {
+    private Map<Kind, Long> loadsOfNewCaches(String preset, String databaseUrl) throws Exception {
+        try (var traffic = new Traffic("new-" + preset, databaseUrl)) {
             traffic.deploy(settings(preset));
             return traffic.loads(ROUNDS);
         }

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** The database of all instances. Hibernate's rows are in H2, and the others in memory. */
+/** The database of all instances. Hibernate's rows are in PostgreSQL, and the others in memory. */
 final class Rows {
     static final int COUNT = 24;
 
@@ -23,13 +23,12 @@ final class Rows {
         private volatile long version;
     }
 
-    Rows(String name) throws SQLException {
-        url = "jdbc:h2:mem:" + name + ";DB_CLOSE_DELAY=-1";
+    Rows(String url) throws SQLException {
+        this.url = url;
         try (var connection = DriverManager.getConnection(url);
                 var statement = connection.createStatement()) {
-            statement.execute(
-                    "create table Price (id int primary key, amount bigint) as select x, 0 from system_range(0, "
-                            + COUNT + ")");
+            statement.execute("drop table if exists Price; create table Price (id int primary key, amount bigint)");
+            statement.execute("insert into Price select id, 0 from generate_series(0, " + COUNT + ") as id");
         }
     }
 

@@ -38,9 +38,9 @@ public final class Traffic implements AutoCloseable {
     private volatile boolean isClosed;
 
     /** Creates an application whose caches begin with this name. */
-    public Traffic(String name) throws SQLException {
+    public Traffic(String name, String databaseUrl) throws SQLException {
         this.name = name;
-        this.rows = new Rows(name);
+        this.rows = new Rows(databaseUrl);
     }
 
     /** Replaces the two instances, one at a time. Each mix of old and new instances gets some traffic. */

@@ -161,9 +161,8 @@ final class NodeCaches implements AutoCloseable {
     }
 
     private void unshare() {
-        boolean hasMore = member.status().leads()
-                && append(() ->
-                        unshared.choose(log.localView(), use.reports().host().millis()));
+        boolean hasMore =
+                member.status().leads() && append(() -> unshared.choose(log.localView(), log.clusterTimeMillis()));
         evictor.schedule(this::unshare, hasMore ? GATHER_MILLIS : UNSHARE_MILLIS, TimeUnit.MILLISECONDS);
     }
 

@@ -38,11 +38,10 @@ public final class UnsharedCaches {
     /**
      * Returns the next command for each such cache. A large cache needs several calls.
      *
-     * @param nowMillis since the epoch
+     * @param clusterMillis the cluster's time
      */
-    public List<Command> choose(KeyspaceView view, long nowMillis) {
-        // The cluster's time stands still while the log is idle.
-        long clusterMillis = view.timeMillis() + Math.max(0, nowMillis - view.clockMillis());
+    public List<Command> choose(KeyspaceView view, long clusterMillis) {
+        long nowMillis = use.reports().host().millis();
         sinceMillis = Math.min(sinceMillis, clusterMillis);
         var before = reads;
         reads = new HashMap<>();
