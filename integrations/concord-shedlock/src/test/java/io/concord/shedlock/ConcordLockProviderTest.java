@@ -1,6 +1,7 @@
 package io.concord.shedlock;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.concord.client.Concord;
 import io.concord.embedded.ConcordTest;
@@ -66,6 +67,22 @@ class ConcordLockProviderTest extends LockProviderContract {
         assertThat(lock("nightly", HOUR, Duration.ZERO)).isEmpty();
         store.advance(Duration.ofMinutes(1).plusSeconds(5));
         assertThat(lock("nightly", HOUR, Duration.ZERO)).isPresent();
+    }
+
+    /** The cluster's ticks are further apart than these runs. */
+    @Test
+    void a_frequent_task_runs_each_time_after_its_shortest_time() {
+        var provider = new ConcordLockProvider(store.connect());
+        var atLeast = Duration.ofMillis(100);
+        for (int run = 0; run < 6; run++) {
+            var lock = provider.lock(new LockConfiguration(Instant.now(), "frequent", HOUR, atLeast));
+
+            assertThat(lock).as("run %d", run).isPresent();
+
+            lock.orElseThrow().unlock();
+            long freeNanos = System.nanoTime() + atLeast.plusMillis(10).toNanos();
+            await().pollInterval(Duration.ofMillis(5)).until(() -> System.nanoTime() - freeNanos > 0);
+        }
     }
 
     @Test

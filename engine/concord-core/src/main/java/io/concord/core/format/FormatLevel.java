@@ -32,7 +32,7 @@ public final class FormatLevel {
     /** The level from which the loaded values of a cache are evictable even if its namespace is not, and a leader can have a lease. */
     public static final int EIGHTH = 8;
 
-    /** The level from which a cache can be relayed although it still has shared entries. */
+    /** The level from which a cache can be relayed although it still has shared entries, and a write sees no entry whose time to live has ended. */
     public static final int NINTH = 9;
 
     /** The highest level that fits into its field in the formats. */

@@ -7,6 +7,7 @@ import io.concord.core.command.Ticked;
 import io.concord.core.format.FormatLevel;
 import io.concord.core.model.Author;
 import io.concord.core.model.Entry;
+import io.concord.core.model.EntryName;
 import io.concord.core.model.Key;
 import io.concord.core.model.Limits;
 import io.concord.core.operation.DataOutcome;
@@ -18,6 +19,7 @@ import io.concord.core.operation.Refusal;
 import io.concord.core.operation.Reply;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,6 +56,25 @@ final class CommandApplier implements Command.Handler<Transition> {
         if (refusal != null) {
             return unchanged(refusal);
         }
+        var ended = before.hasReached(FormatLevel.NINTH)
+                ? EndedEntries.before(write.operation(), before.state(), timeMillis)
+                : Map.<EntryName, Entry>of();
+        return ended.isEmpty() ? decide(write) : expireAndDecide(ended, write);
+    }
+
+    /** The expiry is a commit of its own, so that it stays if the write is refused, and the write's author has no part in it. */
+    private Transition expireAndDecide(Map<EntryName, Entry> ended, Command.Write write) {
+        var draft = ownDraft();
+        ended.forEach((at, entry) -> draft.entries().expire(at.namespace(), entry));
+        var expiry =
+                finished(draft, before.state().requests(), before.timeMillis(), new Ticked(draft.revision(), false));
+        var decided = new CommandApplier(expiry.view(), clockMillis, timeMillis).decide(write);
+        var commits = new ArrayList<>(expiry.applied().commits());
+        commits.addAll(decided.applied().commits());
+        return new Transition(decided.view(), new Applied(decided.applied().reply(), commits));
+    }
+
+    private Transition decide(Command.Write write) {
         var draft = new Draft(before, momentOf(write));
         var outcome = OperationApplier.apply(write.operation(), draft);
         if (!draft.entries().invalidations().unlogged().isEmpty()) {

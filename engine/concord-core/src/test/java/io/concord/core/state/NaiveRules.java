@@ -7,7 +7,9 @@ import io.concord.core.command.AdministrationRefusal;
 import io.concord.core.command.Edit;
 import io.concord.core.command.LeasePermissions;
 import io.concord.core.command.Origin;
+import io.concord.core.format.FormatLevel;
 import io.concord.core.model.Author;
+import io.concord.core.model.CacheKeys;
 import io.concord.core.model.Entry;
 import io.concord.core.model.EntryName;
 import io.concord.core.model.Evictable;
@@ -33,6 +35,7 @@ import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -624,10 +627,24 @@ final class NaiveRules implements DataOperation.Handler<Outcome>, Administration
     }
 
     @Nullable Refusal quota(EntryName at, Value value, Tags tags) {
-        var settings = state.settings(at.namespace());
+        // In the default namespace, the limits of an application concern only the keys of caches.
+        boolean separates =
+                state.history.level >= FormatLevel.FOURTH && at.namespace().equals(Namespace.DEFAULT);
+        var operator = Objects.requireNonNull(state.namespaces.get(at.namespace()));
+        var settings = separates && !CacheKeys.contains(at.key()) ? operator : state.settings(at.namespace());
         var current = state.entries.get(at);
-        long count = state.count(at.namespace()) + (current == null ? 1 : 0);
-        long before = state.bytes(at.namespace());
+        var plain = state.named(
+                name -> separates && name.namespace().equals(at.namespace()) && !CacheKeys.contains(name.key()));
+        long count = state.count(at.namespace())
+                + (current == null ? 1 : 0)
+                - (operator.entriesMax() > 0 ? 0 : plain.size());
+        long before = state.bytes(at.namespace())
+                - (operator.bytesMax() > 0
+                        ? 0
+                        : plain.stream()
+                                .map(state::entry)
+                                .mapToLong(NaiveState::bytes)
+                                .sum());
         long after = before
                 - NaiveState.bytes(current)
                 + NaiveState.utf8(at.key().text())

@@ -2,16 +2,23 @@ package io.concord.core.state;
 
 import io.concord.core.command.Batched;
 import io.concord.core.command.Command;
+import io.concord.core.command.Edit;
 import io.concord.core.command.Origin;
 import io.concord.core.command.Ticked;
+import io.concord.core.format.FormatLevel;
 import io.concord.core.model.Author;
 import io.concord.core.model.ChangeEvent;
 import io.concord.core.model.Entry;
 import io.concord.core.model.EntryName;
+import io.concord.core.model.Key;
+import io.concord.core.model.Namespace;
+import io.concord.core.operation.DataOperation;
 import io.concord.core.operation.DataOutcome;
+import io.concord.core.operation.Operation;
 import io.concord.core.operation.Outcome;
 import io.concord.core.operation.Refusal;
 import io.concord.core.operation.Reply;
+import io.concord.core.operation.Transaction;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -21,6 +28,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The simplest implementation of the store, with hash maps and without sharing. The real store must give the same results. */
 final class NaiveStore {
@@ -55,7 +65,7 @@ final class NaiveStore {
 
     /** @param real the reply of the real store, see {@link NaiveEdits} */
     Reply apply(long entryMillis, Command command, Reply real) {
-        clockMillis = Math.max(clockMillis, command.timeMillis());
+        clockMillis = command instanceof Command.Batch ? clockMillis : Math.max(clockMillis, command.timeMillis());
         long now = Math.max(timeMillis, entryMillis);
         if (command instanceof Command.Write write) {
             return decide(now, write, real);
@@ -92,6 +102,7 @@ final class NaiveStore {
     }
 
     private Reply decide(long now, Command.Write write, Reply real) {
+        clockMillis = Math.max(clockMillis, write.timeMillis());
         if (write.origin().rulesRevision() != state.rulesRevision) {
             return new Reply(new Refusal.RulesChanged(state.revision, state.rulesRevision), false);
         }
@@ -111,6 +122,9 @@ final class NaiveStore {
         if (isRevoked(write.origin())) {
             return new Reply(new Refusal.TokenRevoked(state.revision), false);
         }
+        if (state.history.level >= FormatLevel.NINTH) {
+            expireBefore(write.operation(), now);
+        }
         var origin = write.origin();
         var changed = state.copy();
         var outcome = new NaiveRules(changed, now, origin).apply(write.operation(), real.outcome());
@@ -122,6 +136,50 @@ final class NaiveStore {
         }
         remember(id, new Known(write, outcome, now));
         return new Reply(outcome, false);
+    }
+
+    private void expireBefore(Operation operation, long now) {
+        var ended = new TreeSet<EntryName>();
+        for (var seen : seenBy(operation)) {
+            var due = state.named(name -> deadline(state, name) <= now).stream()
+                    .sorted(Comparator.comparing(EntryName::namespace)
+                            .thenComparingLong(name -> deadline(state, name))
+                            .thenComparing(EntryName::key));
+            due.filter(name -> seen.namespace() == null || name.namespace().equals(seen.namespace()))
+                    .forEachOrdered(name -> {
+                        if (ended.size() < bounds.removalsMax() || name.key().equals(seen.key())) {
+                            ended.add(name);
+                        }
+                    });
+        }
+        state.expire(List.copyOf(ended));
+        commit(Author.CONCORD, clockMillis, now, "", "");
+    }
+
+    /** A part of the store that an operation looks at. Null stands for all. */
+    private record Seen(
+            @Nullable Namespace namespace, @Nullable Key key) {
+        Seen(EntryName at) {
+            this(at.namespace(), at.key());
+        }
+    }
+
+    private static List<Seen> seenBy(Operation operation) {
+        if (operation instanceof Transaction transaction) {
+            return Stream.concat(
+                            transaction.comparisons().stream().map(comparison -> new Seen(comparison.at())),
+                            transaction.steps().flatMap(step -> seenBy(step).stream()))
+                    .toList();
+        }
+        if (operation instanceof DataOperation.OnEntry one) {
+            return List.of(new Seen(one.at()));
+        }
+        if (operation instanceof DataOperation.OnNamespace range) {
+            return List.of(new Seen(range.namespace(), null));
+        }
+        return operation instanceof Edit || operation instanceof DataOperation.DeleteTagged
+                ? List.of(new Seen(null, null))
+                : List.of();
     }
 
     private void startAnewIfRestored() {

@@ -44,13 +44,14 @@ final class SimulatedLog {
         this.edits = new SimulatedEdits(random, operations);
     }
 
-    /** @param upgrade the position from which the log has the format level of the history; that of caches follows soon */
+    /** @param upgrade the position from which the log has the format level of the history; that of caches follows soon, and later the newest one */
     static List<Item> of(Random random, Bounds bounds, int length, int upgrade) {
         var log = new SimulatedLog(random, bounds);
         while (log.items.size() < length) {
             log.nowMillis += log.pause();
             int level = log.items.size() < upgrade ? FormatLevel.FIRST : FormatLevel.HISTORY;
             log.level = log.items.size() < upgrade + length / 5 ? level : FormatLevel.CACHES;
+            log.level = log.items.size() < upgrade + length / 2 ? log.level : FormatLevel.NINTH;
             log.guide.reach(log.level);
             var item = new Item(log.nowMillis, log.level, log.next());
             log.guide.apply(item.timeMillis(), item.command());
@@ -79,7 +80,7 @@ final class SimulatedLog {
             }
             return new Command.Batch(batch);
         }
-        return kind < 30 && level == FormatLevel.CACHES ? caches.eviction(guide.view(), clock()) : write();
+        return kind < 30 && level >= FormatLevel.CACHES ? caches.eviction(guide.view(), clock()) : write();
     }
 
     /** Returns a new write or, in one of five cases, another attempt at an earlier one. */
@@ -89,7 +90,7 @@ final class SimulatedLog {
         }
         Operation operation =
                 hasHistory() && random.nextInt(3) == 0 ? edits.next(guide.view()) : operations.next(items.size());
-        if (level == FormatLevel.CACHES && random.nextInt(8) == 0) {
+        if (level >= FormatLevel.CACHES && random.nextInt(8) == 0) {
             operation = caches.next();
         }
         var origin = new Origin(
@@ -101,7 +102,7 @@ final class SimulatedLog {
                 new LeasePermissions(random.nextInt(3) == 0, random.nextBoolean() ? 0 : 1 + random.nextInt(3)),
                 Math.max(0, guide.view().rules().revision() - (random.nextInt(8) == 0 ? random.nextInt(3) : 0)),
                 hasHistory() && random.nextInt(4) == 0 ? "ticket " + items.size() : "",
-                level == FormatLevel.CACHES && items.size() % 3 > 0 ? "person " + items.size() : "");
+                level >= FormatLevel.CACHES && items.size() % 3 > 0 ? "person " + items.size() : "");
         long deadlineMillis = random.nextInt(4) == 0 ? nowMillis + random.nextInt(5) : Command.Write.NO_DEADLINE;
         var write = new Command.Write(origin, deadlineMillis, operation);
         writes.add(write);

@@ -12,6 +12,7 @@ import io.concord.core.command.ReplyCodec;
 import io.concord.core.format.Format;
 import io.concord.core.format.FormatLevel;
 import io.concord.core.format.FormatVersions;
+import io.concord.core.model.Author;
 import io.concord.core.operation.DataOutcome;
 import io.concord.core.operation.Refusal;
 import io.concord.core.operation.Reply;
@@ -57,7 +58,7 @@ class SimulationTest {
         var seen = simulate(seeds, random -> random.nextInt(2) * random.nextInt(LOG_LENGTH / 3));
 
         if (Seeds.COUNT >= 16) {
-            assertThat(seen).containsKey("evicted");
+            assertThat(seen).containsKeys("evicted", "expired before a write");
         }
         if (Seeds.COUNT >= 400) {
             assertThat(seen)
@@ -168,7 +169,13 @@ class SimulationTest {
                 assertThat(CommandCodec.decode(log.get(log.size() - 1))).isEqualTo(item.command());
                 first.reach(item.formatLevel());
                 naive.reach(item.formatLevel());
-                var reply = first.apply(item.timeMillis(), item.command()).reply();
+                var applied = first.apply(item.timeMillis(), item.command());
+                var reply = applied.reply();
+                if (item.command() instanceof Command.Write
+                        && applied.commits().stream()
+                                .anyMatch(commit -> commit.author().equals(Author.CONCORD))) {
+                    seen.accept("expired before a write");
+                }
                 assertThat(reply).as("to %s", item).isEqualTo(naive.apply(item.timeMillis(), item.command(), reply));
                 replies.add(reply);
                 count(item.command(), reply);
