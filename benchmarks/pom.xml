@@ -55,6 +55,7 @@
         <benchmark.name>PeerLockBenchmark</benchmark.name>
         <!-- These libraries want different versions of others. -->
         <enforcer.skip>true</enforcer.skip>
+        <bucket4j.version>8.15.0</bucket4j.version>
       </properties>
       <dependencyManagement>
         <dependencies>
@@ -68,6 +69,15 @@
         </dependencies>
       </dependencyManagement>
       <dependencies>
+        <dependency>
+          <groupId>com.bucket4j</groupId>
+          <artifactId>bucket4j_jdk17-jcache</artifactId>
+        </dependency>
+        <dependency>
+          <groupId>com.bucket4j</groupId>
+          <artifactId>bucket4j_jdk17-lettuce</artifactId>
+          <version>${bucket4j.version}</version>
+        </dependency>
         <dependency>
           <groupId>io.etcd</groupId>
           <artifactId>jetcd-core</artifactId>

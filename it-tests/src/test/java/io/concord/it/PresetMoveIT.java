@@ -93,6 +93,7 @@ class PresetMoveIT {
         settings.put("concord.client.endpoints", endpoints);
         settings.put("concord.client.token", SharedCluster.token(cluster, TokenGroup.WRITER));
         settings.put("concord.client.preset", preset);
+        settings.put("concord.client.serial-filter", "org.hibernate.cache.**");
         return settings;
     }
 

@@ -48,7 +48,7 @@ final class DurableRedis extends RedisCacheManager {
         };
     }
 
-    private static void awaitReplica(RedisCommands<byte[], byte[]> redis) {
+    static void awaitReplica(RedisCommands<byte[], byte[]> redis) {
         if (redis.waitForReplication(1, Servers.CALL_TIMEOUT_MILLIS) < 1) {
             throw new IllegalStateException("no replica has confirmed a write");
         }
