@@ -125,6 +125,11 @@
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-health</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-validation</artifactId>
       <scope>test</scope>
     </dependency>
@@ -155,6 +160,25 @@
           <artifactId>*</artifactId>
         </exclusion>
       </exclusions>
+    </dependency>
+    <!-- Libraries whose values the caches accept. -->
+    <dependency>
+      <groupId>com.google.guava</groupId>
+      <artifactId>guava</artifactId>
+      <version>${guava.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.jetbrains.kotlin</groupId>
+      <artifactId>kotlin-stdlib</artifactId>
+      <version>${kotlin.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.data</groupId>
+      <artifactId>spring-data-commons</artifactId>
+      <version>${spring-data.version}</version>
+      <scope>test</scope>
     </dependency>
     <!-- The store that applications switch from. One contract test runs on both. -->
     <dependency>
@@ -258,6 +282,11 @@
                   <version>${spring-framework-6.version}</version>
                 </dependency>
                 <dependency>
+                  <groupId>org.springframework.data</groupId>
+                  <artifactId>spring-data-commons</artifactId>
+                  <version>${spring-data-3.version}</version>
+                </dependency>
+                <dependency>
                   <groupId>org.springframework.session</groupId>
                   <artifactId>spring-session-jdbc</artifactId>
                   <version>${spring-session-3.version}</version>
@@ -282,7 +311,7 @@
               <!-- These would configure what the manual's application does not have. -->
               <excludeArtifactIds>
                 spring-boot-session-jdbc,spring-session-jdbc,spring-boot-jdbc,spring-boot-webflux,
-                spring-boot-actuator,spring-boot-actuator-autoconfigure,
+                spring-boot-actuator,spring-boot-actuator-autoconfigure,spring-boot-health,
                 spring-boot-validation,spring-boot-security-oauth2-client,spring-security-oauth2-client,spring-security-oauth2-jose
               </excludeArtifactIds>
             </configuration>

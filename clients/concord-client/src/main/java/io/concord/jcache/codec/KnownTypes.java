@@ -1,18 +1,19 @@
 package io.concord.jcache.codec;
 
+import java.io.Serializable;
 import java.util.Arrays;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The classes of the JDK and of common libraries that every cache may read: values, collections, and the classes that those write
- * in their place. None of them runs foreign code, opens anything or needs much more memory than its bytes. The behaviour of a
- * {@code Proxy} comes from its handler, whose class is checked on its own.
+ * The classes of the JDK and of common libraries that every cache and every HTTP session may read: values, collections, and the
+ * classes that those write in their place. None of them runs foreign code, opens anything or needs much more memory than its bytes.
+ * The behaviour of a {@code Proxy} comes from its handler, whose class is checked on its own.
  *
  * <p>The classes of libraries end up in caches although the application does not name them: keys that Spring and the annotations of
  * JSR-107 generate, pages, and the serialized forms of immutable collections.
  */
-final class KnownTypes {
+public final class KnownTypes {
     private static final Set<String> NAMES = names("""
             java.lang. Boolean Byte Character Double Enum Float Integer Long Number Object Short StackTraceElement
             java.lang. String StringBuffer StringBuilder String$CaseInsensitiveComparator reflect.Proxy
@@ -82,7 +83,20 @@ final class KnownTypes {
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    static boolean contains(Class<?> type) {
+    /**
+     * Returns the serializable form of an optional, of a view of a collection, or of {@code Pageable.unpaged()}. Returns any other
+     * object itself.
+     */
+    public static Object serializable(Object object) {
+        if (object instanceof Serializable) {
+            return object;
+        }
+        var copy = Views.copyOf(object);
+        var form = copy == null ? UnpagedForm.of(object) : copy;
+        return form == null ? OptionalForm.of(object) : form;
+    }
+
+    public static boolean contains(Class<?> type) {
         return isHarmlessInterface(type)
                 || isException(type)
                 || type.getName().startsWith("java.time.")

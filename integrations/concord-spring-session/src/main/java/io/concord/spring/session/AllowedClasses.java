@@ -1,15 +1,18 @@
 package io.concord.spring.session;
 
 import io.concord.jcache.codec.Gadgets;
+import io.concord.jcache.codec.KnownTypes;
 import java.io.InvalidObjectException;
 import java.io.ObjectInputFilter;
+import java.lang.reflect.Proxy;
 import java.util.HashSet;
 import java.util.Set;
 import org.springframework.beans.DirectFieldAccessor;
 
 /**
- * The classes that attributes may have. Any client that may write the sessions can choose the bytes, so the default list has data,
- * and no proxies, bean factories or other classes that call methods by name.
+ * The classes that attributes may have: the {@link KnownTypes} of the caches, and what Spring keeps in sessions. Any client that may
+ * write the sessions can choose the bytes, so the defaults have data, and no proxies, bean factories or other classes that
+ * call methods by name.
  */
 final class AllowedClasses {
     private static final int DEPTH_MAX = 100;
@@ -25,7 +28,7 @@ final class AllowedClasses {
 
     private static final String DEFAULTS = String.join(
             ";",
-            // Value types and collections of the JDK.
+            // More of the JDK than the caches accept, because stored sessions may have these classes.
             "java.io.*;java.lang.*;java.math.*;java.net.URI;java.net.URL;java.sql.*;java.time.**;java.util.*",
             "java.util.concurrent.**;java.util.regex.Pattern;sun.util.BuddhistCalendar;sun.util.calendar.ZoneInfo",
             // Spring MVC and Spring Session.
@@ -66,6 +69,13 @@ final class AllowedClasses {
         return new Check(streamBytes);
     }
 
+    /** Leaves out proxies, because the packages of {@link #DEFAULTS} could contain a handler that calls methods by name. */
+    private static boolean isKnownToCaches(Class<?> type) {
+        return type.isArray()
+                ? isKnownToCaches(type.getComponentType())
+                : type != Proxy.class && KnownTypes.contains(type);
+    }
+
     /** Not all exceptions are harmless: one in {@code javax.management} calls methods while it is read. */
     private static boolean isKnownException(Class<?> type) {
         return Throwable.class.isAssignableFrom(type)
@@ -77,6 +87,12 @@ final class AllowedClasses {
         /** The classes of this stream that belong to the application. */
         private final Set<Class<?>> own = new HashSet<>();
 
+        /**
+         * The classes that the stream names. The JDK also asks about the objects that these put in their own place, such as the
+         * immutable lists of Guava. Only the application's filter can refuse such an object.
+         */
+        private final Set<Class<?>> named = new HashSet<>();
+
         private long elementsLeft;
         private String refusal = "";
 
@@ -87,6 +103,12 @@ final class AllowedClasses {
         /** Returns why the stream was refused; empty if it was not. */
         String refusal() {
             return refusal;
+        }
+
+        /** Records a class that the stream names, and returns it. */
+        Class<?> named(Class<?> type) {
+            named.add(type);
+            return type;
         }
 
         /** Allows a bean of the application that takes the place of a reference. */
@@ -139,7 +161,11 @@ final class AllowedClasses {
                 }
                 case REJECTED -> false;
                 case UNDECIDED ->
-                    own.contains(type) || isKnownException(type) || defaults.checkInput(info) != Status.REJECTED;
+                    !named.contains(type)
+                            || own.contains(type)
+                            || isKnownToCaches(type)
+                            || isKnownException(type)
+                            || defaults.checkInput(info) != Status.REJECTED;
             };
         }
 

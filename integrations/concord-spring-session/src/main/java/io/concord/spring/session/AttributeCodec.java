@@ -1,10 +1,12 @@
 package io.concord.spring.session;
 
+import io.concord.jcache.codec.KnownTypes;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InvalidClassException;
 import java.io.ObjectOutputStream;
+import java.io.ObjectStreamClass;
 import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Optional;
@@ -87,7 +89,9 @@ final class AttributeCodec {
         if (part instanceof Throwable exception) {
             return isStorable(exception) ? exception : Substitutes.exception(exception, this::isStorable);
         }
-        return Substitutes.isUpload(part) ? null : RequestPart.or(ScopedBeans.referenceOr(part));
+        return Substitutes.isUpload(part)
+                ? null
+                : KnownTypes.serializable(RequestPart.or(ScopedBeans.referenceOr(part)));
     }
 
     /** Leaves out the causes, each of which gets its own substitute. */
@@ -155,6 +159,18 @@ final class AttributeCodec {
             this.check = check;
             setObjectInputFilter(check);
             enableResolveObject(true);
+        }
+
+        @Override
+        protected Class<?> resolveClass(ObjectStreamClass description) throws IOException, ClassNotFoundException {
+            return check.named(super.resolveClass(description));
+        }
+
+        @Override
+        protected Class<?> resolveProxyClass(String[] interfaces) throws IOException, ClassNotFoundException {
+            var proxy = super.resolveProxyClass(interfaces);
+            List.of(proxy.getInterfaces()).forEach(check::named);
+            return check.named(proxy);
         }
 
         @Override

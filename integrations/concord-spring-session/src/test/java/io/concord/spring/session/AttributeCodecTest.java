@@ -3,22 +3,43 @@ package io.concord.spring.session;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.ImmutableBiMap;
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableListMultimap;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.ImmutableSetMultimap;
+import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.ImmutableSortedSet;
+import com.google.common.collect.ImmutableTable;
+import com.google.common.collect.Sets;
 import java.io.File;
 import java.io.IOException;
+import java.io.Serializable;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
 import java.net.ConnectException;
 import java.net.URI;
 import java.security.KeyStore;
+import java.time.DayOfWeek;
 import java.util.ArrayList;
 import java.util.Calendar;
 import java.util.HashMap;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TimeZone;
 import java.util.stream.Stream;
 import javax.management.BadAttributeValueExpException;
+import javax.naming.CompositeName;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
+import kotlin.Pair;
+import kotlin.Triple;
+import kotlin.collections.CollectionsKt;
 import org.apereo.cas.client.validation.Assertion;
 import org.apereo.cas.client.validation.AssertionImpl;
 import org.junit.jupiter.api.Test;
@@ -27,8 +48,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.beans.factory.support.RootBeanDefinition;
+import org.springframework.cache.interceptor.SimpleKey;
 import org.springframework.context.support.SimpleThreadScope;
 import org.springframework.dao.DataAccessResourceFailureException;
+import org.springframework.data.domain.Page;
+import org.springframework.data.domain.PageImpl;
+import org.springframework.data.domain.PageRequest;
+import org.springframework.data.domain.Sort;
 import org.springframework.security.core.AuthenticationException;
 import org.springframework.security.oauth2.core.OAuth2AuthenticationException;
 import org.springframework.security.oauth2.core.OAuth2Error;
@@ -88,6 +114,63 @@ class AttributeCodecTest {
     @MethodSource("valuesOfSpring")
     void a_value_that_spring_stores_is_allowed(Object value) {
         assertThat(copy(value)).isEqualTo(value);
+    }
+
+    static Stream<Object> valuesOfCaches() {
+        return Stream.of(
+                ImmutableList.of("book", "pen"),
+                ImmutableSet.of("book"),
+                ImmutableSortedSet.of("book", "pen"),
+                ImmutableMap.of("book", 1, "pen", 2),
+                ImmutableSortedMap.of("book", 1),
+                ImmutableBiMap.of("book", 1),
+                ImmutableListMultimap.of("book", 1, "book", 2),
+                ImmutableSetMultimap.of("book", 1),
+                ImmutableTable.of("alice", "book", 1),
+                Sets.immutableEnumSet(DayOfWeek.MONDAY, DayOfWeek.FRIDAY),
+                new Pair<?, ?>[] {new Pair<>("book", 1)},
+                new Triple<>("book", 1, CollectionsKt.emptyList()),
+                CollectionsKt.build(CollectionsKt.createListBuilder()),
+                new PageImpl<>(List.of("book"), PageRequest.of(0, 10, Sort.by("title")), 1),
+                new SimpleKey("book", 1),
+                // These are not serializable, or have such a part.
+                Page.empty(),
+                Optional.of(ImmutableList.of("book")),
+                new ArrayList<>(List.of("book", "pen")).subList(0, 1),
+                new HashMap<>(Map.of("book", 1)).keySet());
+    }
+
+    @Test
+    void the_values_that_every_cache_accepts_are_allowed() {
+        assertThat(valuesOfCaches()).allSatisfy(value -> assertThat(copy(value)).isEqualTo(value));
+    }
+
+    @Test
+    void a_collection_of_a_library_does_not_allow_its_elements() {
+        assertThat(codec.write("cart", ImmutableList.of(new CompositeName()))).isEmpty();
+    }
+
+    @Test
+    void the_application_can_reject_a_class_that_caches_accept() {
+        assertThat(new AttributeCodec("!kotlin.*", null, null).write("cart", new Pair<>("book", 1)))
+                .isEmpty();
+    }
+
+    record Handler() implements InvocationHandler, Serializable {
+        @Override
+        public Object invoke(Object proxy, Method method, Object[] arguments) {
+            return "book";
+        }
+    }
+
+    interface Item {}
+
+    @Test
+    void a_proxy_is_refused_although_its_interface_and_its_handler_are_allowed() {
+        var proxy = Proxy.newProxyInstance(Item.class.getClassLoader(), new Class<?>[] {Item.class}, new Handler());
+
+        assertThat(new AttributeCodec("io.concord.**", Item.class.getClassLoader(), null).write("item", proxy))
+                .isEmpty();
     }
 
     @Test
