@@ -108,6 +108,19 @@
       <artifactId>concord-jcache-client</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- The libraries for locks, which get their health check from this module. -->
+    <dependency>
+      <groupId>io.concord</groupId>
+      <artifactId>concord-shedlock</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.concord</groupId>
+      <artifactId>concord-spring-integration</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>io.concord</groupId>
       <artifactId>concord-embedded</artifactId>
@@ -192,6 +205,11 @@
                   <groupId>org.springframework.cloud</groupId>
                   <artifactId>spring-cloud-context</artifactId>
                   <version>${spring-cloud-commons-4.version}</version>
+                </dependency>
+                <dependency>
+                  <groupId>org.springframework.integration</groupId>
+                  <artifactId>spring-integration-core</artifactId>
+                  <version>${spring-integration-6.version}</version>
                 </dependency>
               </additionalClasspathDependencies>
             </configuration>

@@ -1,10 +1,13 @@
 package io.concord.spring.boot;
 
+import java.lang.System.Logger.Level;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aot.hint.MemberCategory;
@@ -29,6 +32,8 @@ final class Boot3 {
             "org.springframework.boot.autoconfigure.orm.jpa.HibernatePropertiesCustomizer";
     static final String HEALTH_INDICATOR = "org.springframework.boot.actuate.health.HealthIndicator";
     static final String HEALTH = "org.springframework.boot.actuate.health.Health";
+
+    private static final System.Logger LOG = System.getLogger(Boot3.class.getName());
 
     private Boot3() {}
 
@@ -65,6 +70,29 @@ final class Boot3 {
             }
         }
         throw new IllegalStateException(type.getName() + " has no method " + name);
+    }
+
+    /** Returns a health indicator that reports the ping, or UNKNOWN if there is none. */
+    static Implementation healthIndicator(Supplier<Optional<ClusterPing>> ping) {
+        return new Implementation(type(HEALTH_INDICATOR), arguments -> {
+            var builder = ping.get().map(Boot3::healthBuilder).orElseGet(() -> healthBuilder("unknown"));
+            return call(builder.getClass(), builder, "build");
+        });
+    }
+
+    private static Object healthBuilder(ClusterPing ping) {
+        if (ping.cause() != null) {
+            LOG.log(Level.WARNING, ClusterPing.FAILED, ping.cause());
+        }
+        var builder = healthBuilder(ping.isUp() ? "up" : "down");
+        if (ping.error() != null) {
+            call(builder.getClass(), builder, "withDetail", "error", ping.error());
+        }
+        return builder;
+    }
+
+    private static Object healthBuilder(String status) {
+        return Objects.requireNonNull(call(type(HEALTH), null, status));
     }
 
     /**

@@ -4,8 +4,6 @@ import io.concord.jcache.ConcordCachingProvider;
 import io.concord.jcache.api.ConcordCaches;
 import io.concord.spring.ConcordCacheManager;
 import io.concord.spring.boot.internal.cache.Managers;
-import java.lang.System.Logger.Level;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import javax.cache.CacheManager;
@@ -29,8 +27,6 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 @Conditional(Boot3HealthAutoConfiguration.OnEnabled.class)
 @EnableConfigurationProperties(ConcordHealthProperties.class)
 final class Boot3HealthAutoConfiguration {
-    private static final System.Logger LOG = System.getLogger(Boot3HealthAutoConfiguration.class.getName());
-
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnSingleCandidate(ConcordCacheManager.class)
     @ConditionalOnMissingBean(name = {"concordHealthIndicator", "concordHealthContributor"})
@@ -58,35 +54,19 @@ final class Boot3HealthAutoConfiguration {
     /** Looks up the other beans at each check, because Spring creates a factory bean before its post-processors. */
     private static Boot3.Implementation indicator(
             ConfigurableListableBeanFactory beans, Supplier<Optional<CacheManager>> manager) {
-        return new Boot3.Implementation(Boot3.type(Boot3.HEALTH_INDICATOR), arguments -> {
-            var builder = manager.get().map(found -> check(found, beans)).orElseGet(() -> builder("unknown"));
-            return Boot3.call(builder.getClass(), builder, "build");
-        });
+        return Boot3.healthIndicator(() -> manager.get()
+                .filter(found -> found.getCachingProvider() instanceof ConcordCachingProvider)
+                .map(found -> ping(found.unwrap(ConcordCaches.class), beans)));
     }
 
-    private static Object check(CacheManager manager, ConfigurableListableBeanFactory beans) {
-        if (!(manager.getCachingProvider() instanceof ConcordCachingProvider)) {
-            return builder("unknown");
-        }
-        var caches = manager.unwrap(ConcordCaches.class);
-        var spring = Managers.unique(beans).orElse(null);
-        var ping = ClusterPing.of(
+    private static ClusterPing ping(ConcordCaches caches, ConfigurableListableBeanFactory beans) {
+        boolean optional = Managers.unique(beans)
+                .map(ConcordCacheManager::worksWithoutCluster)
+                .orElseGet(caches::worksWithoutCluster);
+        return ClusterPing.of(
                 caches,
                 beans.getBean(ConcordHealthProperties.class).timeout(),
-                spring == null ? caches.worksWithoutCluster() : spring.worksWithoutCluster());
-        if (ping.error() == null) {
-            return builder("up");
-        }
-        if (ping.cause() != null) {
-            LOG.log(Level.WARNING, ClusterPing.FAILED, ping.cause());
-        }
-        var health = builder(ping.isUp() ? "up" : "down");
-        Boot3.call(health.getClass(), health, "withDetail", "error", ping.error());
-        return health;
-    }
-
-    private static Object builder(String status) {
-        return Objects.requireNonNull(Boot3.call(Boot3.type(Boot3.HEALTH), null, status));
+                optional && !ClientUsers.hasSessions(beans));
     }
 
     static final class OnEnabled implements Condition {

@@ -1,8 +1,11 @@
 package io.concord.spring.boot;
 
+import io.concord.client.Concord;
+import io.concord.client.RefusedException;
 import io.concord.jcache.api.ConcordCaches;
 import io.concord.jcache.api.Outage;
 import java.time.Duration;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -24,18 +27,26 @@ record ClusterPing(@Nullable String error, @Nullable Throwable cause, boolean is
     /** @param optional whether the application works during an outage; an expired token counts as one, but a wrong token does not */
     static ClusterPing of(ConcordCaches caches, Duration wait, boolean optional) {
         if (!optional) {
-            return of(caches, wait);
+            return of(caches.pingAsync(), wait);
         }
-        var ping = of(caches, Duration.ofMillis(Math.min(wait.toMillis(), OPTIONAL_WAIT_MILLIS)));
+        var ping = of(caches.pingAsync(), Duration.ofMillis(Math.min(wait.toMillis(), OPTIONAL_WAIT_MILLIS)));
         boolean hasExpired = caches.tokenTimeLeft().filter(Duration::isNegative).isPresent();
         return ping.cause == null || Outage.isUnavailable(ping.cause) || hasExpired
                 ? new ClusterPing(ping.error, null, true)
                 : ping;
     }
 
-    private static ClusterPing of(ConcordCaches caches, Duration wait) {
+    /** Needs no library for caches. Takes {@code forbidden} as an answer, because the newest access rules need a majority, too. */
+    static ClusterPing of(Concord client, Duration wait) {
+        var ping = of(client.entries().getAsync("concord-ping"), wait);
+        return ping.cause instanceof RefusedException refused && refused.code().equals("forbidden")
+                ? new ClusterPing(null, null, true)
+                : ping;
+    }
+
+    private static ClusterPing of(CompletionStage<?> answer, Duration wait) {
         try {
-            caches.pingAsync().toCompletableFuture().get(wait.toMillis(), TimeUnit.MILLISECONDS);
+            answer.toCompletableFuture().get(wait.toMillis(), TimeUnit.MILLISECONDS);
             return new ClusterPing(null, null, true);
         } catch (TimeoutException e) {
             return new ClusterPing("no answer within " + wait.toMillis() + " ms", null, false);

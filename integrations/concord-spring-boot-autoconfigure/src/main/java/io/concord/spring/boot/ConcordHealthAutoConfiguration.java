@@ -43,7 +43,7 @@ public final class ConcordHealthAutoConfiguration {
                     .map(manager -> new ConcordHealthIndicator(
                             manager.getCacheManager().unwrap(ConcordCaches.class),
                             properties.timeout(),
-                            manager::worksWithoutCluster))
+                            () -> manager.worksWithoutCluster() && !ClientUsers.hasSessions(beans)))
                     .orElseGet(() -> new ConcordHealthIndicator(null, properties.timeout(), () -> true));
         }
     }
@@ -58,10 +58,16 @@ public final class ConcordHealthAutoConfiguration {
     static class OfJCache {
         /** Returns an indicator that always reports UNKNOWN if the application created the manager with another provider. */
         @Bean
-        HealthIndicator concordHealthContributor(CacheManager manager, ConcordHealthProperties properties) {
-            return manager.getCachingProvider() instanceof ConcordCachingProvider
-                    ? new ConcordHealthIndicator(manager.unwrap(ConcordCaches.class), properties.timeout())
-                    : () -> Health.unknown().build();
+        HealthIndicator concordHealthContributor(
+                CacheManager manager, ConfigurableListableBeanFactory beans, ConcordHealthProperties properties) {
+            if (!(manager.getCachingProvider() instanceof ConcordCachingProvider)) {
+                return () -> Health.unknown().build();
+            }
+            var caches = manager.unwrap(ConcordCaches.class);
+            return new ConcordHealthIndicator(
+                    caches,
+                    properties.timeout(),
+                    () -> caches.worksWithoutCluster() && !ClientUsers.hasSessions(beans));
         }
     }
 }

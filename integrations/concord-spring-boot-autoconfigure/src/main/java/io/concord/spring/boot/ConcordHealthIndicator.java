@@ -35,7 +35,10 @@ public class ConcordHealthIndicator extends AbstractHealthIndicator {
             builder.unknown();
             return;
         }
-        var ping = ClusterPing.of(caches, wait, optional.getAsBoolean());
+        report(ClusterPing.of(caches, wait, optional.getAsBoolean()), builder);
+    }
+
+    static void report(ClusterPing ping, Health.Builder builder) {
         if (ping.cause() != null) {
             builder.down(ping.cause());
         } else if (ping.error() != null) {

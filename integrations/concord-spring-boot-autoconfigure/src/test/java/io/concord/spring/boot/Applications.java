@@ -16,6 +16,7 @@ final class Applications {
                     ConcordHealthAutoConfiguration.class,
                     ConcordMetersAutoConfiguration.class,
                     Boot3HealthAutoConfiguration.class,
+                    ClientHealthAutoConfiguration.class,
                     Boot3MetersAutoConfiguration.class));
 
     private Applications() {}

@@ -1,23 +1,37 @@
 package io.concord.spring.boot;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import io.concord.client.Concord;
 import io.concord.embedded.EmbeddedConcord;
+import io.concord.shedlock.ConcordLockProvider;
 import io.concord.spring.ConcordCacheManager;
+import io.concord.spring.integration.ConcordLeaderInitiator;
+import io.concord.spring.integration.ConcordLockRegistry;
+import io.concord.spring.session.ConcordSessionRepository;
 import java.lang.reflect.Proxy;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import javax.cache.CacheManager;
+import net.javacrumbs.shedlock.core.LockProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.assertj.AssertableApplicationContext;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.annotation.Bean;
+import org.springframework.integration.leader.DefaultCandidate;
+import org.springframework.integration.support.locks.LockRegistry;
 
 @Tag("boot-3")
 class HealthTest {
@@ -143,6 +157,100 @@ class HealthTest {
     void there_is_no_indicator_without_a_cache_manager() {
         Applications.withoutCaching()
                 .run(context -> assertThat(context).doesNotHaveBean(Moved.HEALTH_INDICATOR.type()));
+    }
+
+    static class OfShedLock {
+        @Bean
+        LockProvider lockProvider(Concord concord) {
+            return new ConcordLockProvider(concord);
+        }
+    }
+
+    static class OfRegistry {
+        @Bean
+        @SuppressWarnings("rawtypes") // Version 6 has no type parameter.
+        LockRegistry locks(Concord concord) {
+            return new ConcordLockRegistry(concord, "shop.");
+        }
+    }
+
+    static class OfLeader {
+        @Bean
+        ConcordLeaderInitiator leader(Concord concord) {
+            return new ConcordLeaderInitiator(concord, new DefaultCandidate("node-7", "scheduler"));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(classes = {OfShedLock.class, OfRegistry.class, OfLeader.class})
+    @SuppressWarnings("try")
+    void an_application_with_only_locks_is_down_in_an_outage(Class<?> locks) {
+        try (var store = EmbeddedConcord.start()) {
+            Applications.withoutCaching()
+                    .withUserConfiguration(locks)
+                    .withPropertyValues(
+                            "concord.client.endpoints=" + store.address(), "concord.client.timeout-millis=300")
+                    .run(context -> {
+                        await().until(() -> status(health(context)).equals("UP"));
+
+                        try (var outage = store.makeUnavailable()) {
+                            var health = health(context);
+
+                            assertThat(status(health)).isEqualTo("DOWN");
+                            assertThat(error(health)).isNotEqualTo("null");
+                        }
+                    });
+        }
+    }
+
+    @Test
+    void a_token_with_narrow_grants_is_healthy(@TempDir Path files) throws Exception {
+        try (var company = new Company(files)) {
+            Applications.withoutCaching()
+                    .withUserConfiguration(OfShedLock.class)
+                    .withPropertyValues(
+                            "concord.client.endpoints=" + company.store.endpoint(), company.tokenFor("shop", "read"))
+                    .run(context -> await().until(() -> status(health(context)).equals("UP")));
+        }
+    }
+
+    @Test
+    void the_locks_of_another_store_leave_the_health_unknown() {
+        Applications.withoutCaching()
+                .withBean(LockProvider.class, () -> task -> Optional.empty())
+                .run(context -> {
+                    assertThat(status(health(context))).isEqualTo("UNKNOWN");
+                    assertThat(context.getBeanFactory().containsSingleton("concord"))
+                            .isFalse();
+                });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"management.health.concord.enabled", "management.health.defaults.enabled"})
+    void the_indicator_of_an_application_without_caches_can_be_disabled(String setting) {
+        Applications.withoutCaching()
+                .withBean(ConcordSessionRepository.class)
+                .withPropertyValues(setting + "=false")
+                .run(context -> assertThat(context).doesNotHaveBean(Moved.HEALTH_INDICATOR.type()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "io.concord.spring.session.ConcordSessionRepository, DOWN",
+        "io.concord.spring.boot.HealthTest$OfShedLock, UP"
+    })
+    @SuppressWarnings("try")
+    void an_application_with_local_caches_is_down_in_an_outage_if_it_has_sessions(Class<?> bean, String status) {
+        try (var store = EmbeddedConcord.start();
+                var outage = store.makeUnavailable()) {
+            Applications.withCaching()
+                    .withUserConfiguration(bean)
+                    .withPropertyValues(
+                            "concord.client.endpoints=" + store.address(),
+                            "concord.client.timeout-millis=100",
+                            "concord.cache.defaults.values=local")
+                    .run(context -> assertThat(status(health(context))).isEqualTo(status));
+        }
     }
 
     @Test
