@@ -289,7 +289,8 @@ class DocumentsTest {
                 "docs/reference/spring-session.md",
                 "docs/caches/caffeine.md",
                 "docs/caches/sessions.md",
-                "docs/coordination/spring-coordination.md"
+                "docs/coordination/spring-coordination.md",
+                "docs/shared/rate-limits.md"
             })
     void all_code_for_spring_is_part_of_compiled_classes(String document) throws IOException {
         if (COMPILED.isEmpty()) {

@@ -29,6 +29,7 @@ class GuideExamplesIT {
             "docs/caches/quarkus.md",
             "docs/caches/sessions.md",
             "docs/coordination/spring-coordination.md",
+            "docs/shared/rate-limits.md",
             GeneratedClientsIT.GUIDE,
             "docs/start/testing.md");
 
@@ -53,7 +54,6 @@ class GuideExamplesIT {
             "README.md", JCACHE,
             "docs/caches/jcache.md", JCACHE,
             "docs/shared/shared-jcache.md", JCACHE,
-            "docs/shared/counters.md", JCACHE,
             "docs/caches/cdi.md", CDI,
             "docs/caches/hibernate.md", HIBERNATE);
 

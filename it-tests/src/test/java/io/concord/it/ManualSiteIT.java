@@ -22,17 +22,18 @@ class ManualSiteIT {
     private static final Path SITE = Clusters.projectHome().resolve("target/manual/site");
 
     /** Questions of a newcomer, each with the page that answers it. */
-    private static final Map<String, String> ANSWERS = Map.of(
-            "stale", "caches/cache-consistency",
-            "Redis", "caches/move-caches",
-            "backup", "operations/backup",
-            "507", "reference/alerts",
-            "Kubernetes", "operations/kubernetes",
-            "TTL", "caches/size-and-expiry",
-            "rollback", "caches/transactions",
-            "certificate", "operations/tls",
-            "cluster down", "caches/outages",
-            "distributed lock", "coordination/coordination");
+    private static final Map<String, String> ANSWERS = Map.ofEntries(
+            Map.entry("stale", "caches/cache-consistency"),
+            Map.entry("Redis", "caches/move-caches"),
+            Map.entry("backup", "operations/backup"),
+            Map.entry("507", "reference/alerts"),
+            Map.entry("Kubernetes", "operations/kubernetes"),
+            Map.entry("TTL", "caches/size-and-expiry"),
+            Map.entry("rollback", "caches/transactions"),
+            Map.entry("certificate", "operations/tls"),
+            Map.entry("cluster down", "caches/outages"),
+            Map.entry("distributed lock", "coordination/coordination"),
+            Map.entry("rate limit", "shared/rate-limits"));
 
     /** An element or a style that makes the browser load an address with a host. */
     private static final Pattern LOAD_FROM_HOST =

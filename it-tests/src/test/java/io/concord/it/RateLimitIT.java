@@ -1,19 +1,24 @@
 package io.concord.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.concord.cli.dev.keys.TokenGroup;
-import io.github.bucket4j.Bucket;
+import io.concord.client.Concord;
+import io.concord.client.ConcordException;
+import io.concord.client.Ttl;
+import io.concord.embedded.EmbeddedConcord;
 import io.github.bucket4j.BucketConfiguration;
 import io.github.bucket4j.grid.jcache.Bucket4jJCache;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import javax.cache.Cache;
 import javax.cache.CacheManager;
@@ -21,13 +26,18 @@ import javax.cache.Caching;
 import javax.cache.configuration.MutableConfiguration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests the rate limit of {@code docs/shared/counters.md}, which two clients share. */
+/** Runs the examples of {@code docs/shared/rate-limits.md}. {@link DocumentsTest} finds their Java code here. */
 @OnEmbeddedHost
 class RateLimitIT {
+    private static final String PAGE = "docs/shared/rate-limits.md";
     private static final int THREADS = 8;
     private static final int REQUESTS = 200;
 
+    private final EmbeddedConcord store = EmbeddedConcord.start();
+    private final Concord concord = store.connect();
     private final CacheManager one;
     private final CacheManager other;
 
@@ -51,49 +61,85 @@ class RateLimitIT {
         one.destroyCache("rate-limits");
         one.close();
         other.close();
+        concord.close();
+        store.close();
     }
 
-    private static Bucket requestsOfAlice(CacheManager manager) {
+    boolean mayCall(String user) {
+        return concord.entries().increment("calls/" + user, 1, Ttl.window(Duration.ofMinutes(1))) <= 100;
+    }
+
+    private static Predicate<String> tokenBuckets(CacheManager manager) {
         Cache<String, byte[]> buckets = manager.createCache(
                 "rate-limits", new MutableConfiguration<String, byte[]>().setTypes(String.class, byte[].class));
         var limits = Bucket4jJCache.entryProcessorBasedBuilder(buckets).build();
         var hourly = BucketConfiguration.builder()
                 .addLimit(limit -> limit.capacity(100).refillIntervally(100, Duration.ofHours(1)))
                 .build();
-        return limits.getProxy("alice", () -> hourly);
+        Predicate<String> mayCall = user -> limits.getProxy(user, () -> hourly).tryConsume(1);
+
+        assertThatThrownBy(limits::asAsync).isInstanceOf(UnsupportedOperationException.class);
+        return mayCall;
     }
 
-    @Test
-    void all_clients_together_can_send_as_many_requests_as_the_limit_allows() throws Exception {
-        var clients = List.of(requestsOfAlice(one), requestsOfAlice(other));
+    /** Returns how many of alice's simultaneous requests pass. */
+    private static int allowed(List<Predicate<String>> clients) throws Exception {
         var threads = Executors.newFixedThreadPool(THREADS);
         try {
             var requests = IntStream.range(0, REQUESTS)
                     .<Callable<Boolean>>mapToObj(
-                            i -> () -> clients.get(i % clients.size()).tryConsume(1))
+                            i -> () -> clients.get(i % clients.size()).test("alice"))
                     .toList();
             int allowed = 0;
             for (var request : threads.invokeAll(requests)) {
                 allowed += request.get() ? 1 : 0;
             }
-
-            assertThat(allowed).isEqualTo(100);
+            return allowed;
         } finally {
             threads.shutdownNow();
         }
     }
 
     @Test
-    void the_manual_shows_this_limit() throws IOException {
-        var source = Files.readString(Runbook.file("it-tests/src/test/java/io/concord/it/RateLimitIT.java"));
-        var limit = source.substring(source.indexOf("Cache<String, byte[]> buckets"), source.indexOf("return limits."));
-
-        assertThat(Examples.of("docs/shared/counters.md", "java"))
-                .anyMatch(example -> withoutSpaces(example).startsWith(withoutSpaces(limit)));
+    void all_clients_together_can_send_as_many_requests_as_the_limit_allows() throws Exception {
+        assertThat(allowed(List.of(tokenBuckets(one), tokenBuckets(other)))).isEqualTo(100);
     }
 
-    /** The manual breaks lines at other places. */
-    private static String withoutSpaces(String code) {
-        return code.replaceAll("\\s", "");
+    @Test
+    void each_user_has_100_calls_in_a_window() throws Exception {
+        assertThat(allowed(List.of(this::mayCall))).isEqualTo(100);
+        assertThat(mayCall("bob")).isTrue();
+
+        store.advance(Duration.ofMinutes(1));
+
+        assertThat(mayCall("alice")).isTrue();
+    }
+
+    @Test
+    void a_call_fails_while_the_cluster_is_down() throws IOException {
+        store.makeUnavailable();
+
+        assertThatThrownBy(() -> mayCall("alice")).isInstanceOf(ConcordException.class);
+        assertThat(curl("alice").exitCode()).isNotZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"alice", "../alice", "a//b/", "a b+c&op=touch#%2F?", "*"})
+    void curl_and_java_share_the_counter_of_any_name(String user) throws IOException {
+        assertThat(curl(user).out()).isEqualToIgnoringWhitespace("1");
+        assertThat(mayCall(user)).isTrue();
+        assertThat(curl(user).out()).isEqualToIgnoringWhitespace("3");
+    }
+
+    private Shell.Ended curl(String user) throws IOException {
+        var command = Examples.of(PAGE, "console")
+                .get(0)
+                .lines()
+                .findFirst()
+                .orElseThrow()
+                .substring("$ ".length())
+                .replace("http://127.0.0.1:9080", store.endpoint())
+                .replace("alice", user);
+        return new Shell(Map.of("CONCORD_TOKEN", store.token())).start(command).await();
     }
 }
