@@ -5,6 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.concord.embedded.ConcordTest;
 import io.concord.embedded.EmbeddedConcord;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -16,6 +19,9 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 @Tag("boot-3")
 @Tag("wide")
 class HealthTest {
+    private final HttpClient probe =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
     @EnableAutoConfiguration
     static class Application {}
 
@@ -34,22 +40,23 @@ class HealthTest {
 
             var outage = store.makeUnavailable();
 
-            assertThat(status(server, "")).isEqualTo(503);
-            assertThat(status(server, "/concord")).isEqualTo(503);
-            assertThat(status(server, "/liveness")).isEqualTo(200);
-            assertThat(status(server, "/readiness")).isEqualTo(200);
+            assertThat(health(server, "").statusCode()).isEqualTo(503);
+            assertThat(health(server, "/concord").statusCode()).isEqualTo(503);
+            assertThat(health(server, "/liveness").statusCode()).isEqualTo(200);
+            assertThat(health(server, "/readiness").statusCode()).isEqualTo(200);
             outage.close();
             awaitUp(server);
         }
     }
 
-    private static void awaitUp(Server server) {
-        await().untilAsserted(() -> assertThat(
-                        new User().get(server.uri("/actuator/health/concord")).body())
-                .contains("UP"));
+    private void awaitUp(Server server) {
+        await().untilAsserted(
+                        () -> assertThat(health(server, "/concord").body()).contains("UP"));
     }
 
-    private static int status(Server server, String part) {
-        return new User().get(server.uri("/actuator/health" + part)).statusCode();
+    private HttpResponse<String> health(Server server, String part) {
+        var request =
+                HttpRequest.newBuilder(server.uri("/actuator/health" + part)).build();
+        return probe.sendAsync(request, HttpResponse.BodyHandlers.ofString()).join();
     }
 }

@@ -38,8 +38,6 @@ final class User {
     }
 
     private CompletableFuture<HttpResponse<String>> send(HttpRequest.Builder request) {
-        return client.sendAsync(
-                request.header("Accept", "text/html, application/json;q=0.5").build(),
-                HttpResponse.BodyHandlers.ofString());
+        return client.sendAsync(request.header("Accept", "text/html").build(), HttpResponse.BodyHandlers.ofString());
     }
 }
