@@ -71,8 +71,9 @@ class PresetMoveIT {
     private static void assertSimilar(String preset, Map<Kind, Long> moved, Map<Kind, Long> ofNew) {
         System.out.printf("loads with preset=%s: %s after the move, %s in new caches%n", preset, moved, ofNew);
         assertThat(moved)
-                .allSatisfy((kind, loads) ->
-                        assertThat(loads).as("loads of %s", kind).isLessThanOrEqualTo(ofNew.get(kind) + ROUNDS * 2L));
+                .allSatisfy((kind, loads) -> assertThat(loads)
+                        .as("loads of %s", kind)
+                        .isLessThanOrEqualTo(ofNew.getOrDefault(kind, 0L) + ROUNDS * 2L));
     }
 
     private boolean changesTheStore(Traffic traffic) throws IOException {
