@@ -9,11 +9,13 @@ import io.concord.spi.Futures;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ConcurrentModificationException;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +24,9 @@ import org.springframework.integration.support.locks.DistributedLock;
 /**
  * A lock of the cluster, behind a local lock, so that only one thread of this JVM requests it at a time. The local lock counts; only
  * the {@link HeldLock} says whether the lock is held.
+ *
+ * <p>An application can keep an object that the registry has forgotten, so a name can have several. The first one in use becomes the
+ * registry's object, and serves the calls of all others until its use has ended.
  */
 final class ConcordLock implements DistributedLock {
     private static final String LOCK_LOST = "lock-lost";
@@ -29,12 +34,17 @@ final class ConcordLock implements DistributedLock {
 
     private final Locks locks;
     private final String name;
+    private final Map<String, ConcordLock> known;
+
+    /** The waiting threads, and the calls of {@code unlock} that are due. Rises only within a {@code compute} of the map. */
+    private final AtomicInteger uses = new AtomicInteger();
+
     private final ReentrantLock local = new ReentrantLock();
 
     /** The calls of {@code unlock} that a thread owes for a lock that it has lost. */
     // Justification: the count belongs to this lock, and is removed at zero.
     @SuppressWarnings("ThreadLocalUsage")
-    private final ThreadLocal<Integer> lostHolds = new ThreadLocal<>();
+    private final ThreadLocal<Owed> lostHolds = new ThreadLocal<>();
 
     private volatile long usedNanos = System.nanoTime();
 
@@ -42,18 +52,28 @@ final class ConcordLock implements DistributedLock {
     private @Nullable HeldLock held;
     private @Nullable Duration ttl;
 
+    /** @param lock is released with the last call, because the thread has stopped its work only then */
+    private record Owed(int unlocks, HeldLock lock) {}
+
+    /** Acquires the object that serves the name. */
+    private interface Attempt<E extends Exception> {
+        boolean on(ConcordLock lock) throws E;
+    }
+
     /** Waits for an answer of the cluster. */
     private interface Wait<E extends Exception> {
         Optional<HeldLock> until(CompletableFuture<Optional<HeldLock>> answer) throws E;
     }
 
-    ConcordLock(Locks locks, String name) {
+    /** @param known the registry's locks by their names */
+    ConcordLock(Locks locks, String name, Map<String, ConcordLock> known) {
+        this.known = known;
         this.locks = locks;
         this.name = name;
     }
 
     boolean isUnusedFor(long millis) {
-        return !local.isLocked() && System.nanoTime() - usedNanos >= TimeUnit.MILLISECONDS.toNanos(millis);
+        return uses.get() == 0 && System.nanoTime() - usedNanos >= TimeUnit.MILLISECONDS.toNanos(millis);
     }
 
     @Override
@@ -69,23 +89,27 @@ final class ConcordLock implements DistributedLock {
     // Justification: the caller unlocks.
     @SuppressWarnings("LockNotBeforeTry")
     private void lockUninterruptibly(@Nullable Duration timeToLive) {
-        local.lock();
-        if (!acquire(FOREVER, timeToLive, Failures::join)) {
+        if (!use(lock -> {
+            lock.local.lock();
+            return lock.acquire(FOREVER, timeToLive, Failures::join);
+        })) {
             throw lost("while the thread held it");
         }
     }
 
     @Override
     public void lockInterruptibly() throws InterruptedException {
-        local.lockInterruptibly();
-        if (!acquire(FOREVER, null, ConcordLock::interruptibly)) {
+        if (!use(lock -> {
+            lock.local.lockInterruptibly();
+            return lock.acquire(FOREVER, null, ConcordLock::interruptibly);
+        })) {
             throw lost("while the thread held it");
         }
     }
 
     @Override
     public boolean tryLock() {
-        return local.tryLock() && acquire(Duration.ZERO, null, Failures::join);
+        return use(lock -> lock.local.tryLock() && lock.acquire(Duration.ZERO, null, Failures::join));
     }
 
     @Override
@@ -97,9 +121,27 @@ final class ConcordLock implements DistributedLock {
     public boolean tryLock(Duration waitTime, @Nullable Duration timeToLive) throws InterruptedException {
         long began = System.nanoTime();
         long nanos = Math.max(0, TimeUnit.NANOSECONDS.convert(waitTime));
-        return local.tryLock(nanos, TimeUnit.NANOSECONDS)
-                && acquire(
-                        Duration.ofNanos(nanos - (System.nanoTime() - began)), timeToLive, ConcordLock::interruptibly);
+        return use(lock -> lock.local.tryLock(nanos, TimeUnit.NANOSECONDS)
+                && lock.acquire(
+                        Duration.ofNanos(nanos - (System.nanoTime() - began)), timeToLive, ConcordLock::interruptibly));
+    }
+
+    /** Keeps the lock in the registry during the attempt, and after a success until its {@code unlock}. */
+    private <E extends Exception> boolean use(Attempt<E> attempt) throws E {
+        var lock = known.compute(name, (same, present) -> {
+            var serving = present == null || present.uses.get() == 0 ? this : present;
+            serving.uses.incrementAndGet();
+            return serving;
+        });
+        boolean isAcquired = false;
+        try {
+            isAcquired = attempt.on(lock);
+            return isAcquired;
+        } finally {
+            if (!isAcquired) {
+                lock.uses.decrementAndGet();
+            }
+        }
     }
 
     /**
@@ -109,6 +151,7 @@ final class ConcordLock implements DistributedLock {
      */
     private <E extends Exception> boolean acquire(Duration time, @Nullable Duration timeToLive, Wait<E> wait) throws E {
         boolean isAcquired = false;
+        var before = held;
         try {
             if (local.getHoldCount() > 1) {
                 isAcquired = isStillHeld(timeToLive);
@@ -124,8 +167,8 @@ final class ConcordLock implements DistributedLock {
             if (!isAcquired) {
                 boolean isLost = held == null;
                 local.unlock();
-                if (isLost) {
-                    dropLocal();
+                if (isLost && before != null) {
+                    dropLocal(before);
                 }
             }
         }
@@ -141,15 +184,20 @@ final class ConcordLock implements DistributedLock {
     }
 
     /** Lets other threads have a lost lock. The caller may never unlock it, as Spring's leader election does not. */
-    private void dropLocal() {
+    private void dropLocal(HeldLock lost) {
         while (local.isHeldByCurrentThread()) {
-            lostHolds.set(Objects.requireNonNullElse(lostHolds.get(), 0) + 1);
+            var owed = lostHolds.get();
+            lostHolds.set(new Owed(owed == null ? 1 : owed.unlocks() + 1, lost));
             local.unlock();
         }
     }
 
     @Override
     public void unlock() {
+        known.getOrDefault(name, this).unlockOwn();
+    }
+
+    private void unlockOwn() {
         var owed = lostHolds.get();
         if (owed != null && !local.isHeldByCurrentThread()) {
             unlockLost(owed);
@@ -159,16 +207,19 @@ final class ConcordLock implements DistributedLock {
         boolean isKept = local.getHoldCount() > 1 || release();
         usedNanos = System.nanoTime();
         local.unlock();
+        uses.decrementAndGet();
         if (!isKept) {
             throw lost("before it was unlocked");
         }
     }
 
-    private void unlockLost(int owed) {
-        if (owed > 1) {
-            lostHolds.set(owed - 1);
+    private void unlockLost(Owed owed) {
+        uses.decrementAndGet();
+        if (owed.unlocks() > 1) {
+            lostHolds.set(new Owed(owed.unlocks() - 1, owed.lock()));
         } else {
             lostHolds.remove();
+            owed.lock().closeAsync();
             throw lost("before it was unlocked");
         }
     }

@@ -20,9 +20,9 @@ import org.springframework.integration.support.locks.RenewableLockRegistry;
  * {@link java.util.ConcurrentModificationException}. If the cluster does not
  * answer, the methods throw a {@link io.concord.client.ConcordException}.
  */
-public final class ConcordLockRegistry
+public final class ConcordLockRegistry extends ContextBean
         implements ExpirableLockRegistry<DistributedLock>, RenewableLockRegistry<DistributedLock> {
-    private static final int LOCKS_MAX = 10_000;
+    private static final int UNUSED_MAX = 10_000;
 
     /** Keys that are part of the name of their lock. Others are hashed, and must stay so: running instances share their locks. */
     private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._:@-]{0,63}");
@@ -30,6 +30,7 @@ public final class ConcordLockRegistry
     private final Locks locks;
     private final String prefix;
     private final Map<String, ConcordLock> known = new ConcurrentHashMap<>();
+    private volatile int sweepSize = UNUSED_MAX;
 
     /**
      * @param concord stays open; the application closes it
@@ -44,14 +45,15 @@ public final class ConcordLockRegistry
     /** Returns the lock of a key. Keys with the same text have the same lock. */
     @Override
     public DistributedLock obtain(Object lockKey) {
-        if (known.size() >= LOCKS_MAX) {
+        if (known.size() >= sweepSize) {
             expireUnusedOlderThan(0);
+            sweepSize = known.size() + UNUSED_MAX;
         }
         return lock(lockKey);
     }
 
     private ConcordLock lock(Object key) {
-        return known.computeIfAbsent(key.toString(), text -> new ConcordLock(locks, lockName(text)));
+        return known.computeIfAbsent(lockName(key.toString()), name -> new ConcordLock(locks, name, known));
     }
 
     private String lockName(String key) {
@@ -65,7 +67,8 @@ public final class ConcordLockRegistry
      */
     @Override
     public void expireUnusedOlderThan(long age) {
-        known.values().removeIf(lock -> lock.isUnusedFor(age));
+        known.keySet()
+                .forEach(name -> known.computeIfPresent(name, (same, lock) -> lock.isUnusedFor(age) ? null : lock));
     }
 
     /** Starts the time to live of a lock again, if it has one. */

@@ -18,6 +18,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.IntStream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -95,6 +96,44 @@ class ConcordLockRegistryTest extends LockRegistryContract {
         lock.unlock();
         assertThatExceptionOfType(ConcurrentModificationException.class).isThrownBy(lock::unlock);
         assertThatExceptionOfType(IllegalMonitorStateException.class).isThrownBy(lock::unlock);
+    }
+
+    private static void obtainManyKeys(ConcordLockRegistry registry) {
+        IntStream.range(0, 25_000).forEach(registry::obtain);
+    }
+
+    @Test
+    void a_kept_lock_is_not_forgotten_while_it_is_held() {
+        var registry = registry("shop.");
+        var kept = registry.obtain("orders");
+        obtainManyKeys(registry);
+        var later = registry.obtain("orders");
+        assertThat(later).isNotSameAs(kept);
+
+        kept.lock();
+        obtainManyKeys(registry);
+
+        assertThat(registry.obtain("orders")).isSameAs(kept);
+        registry.renewLock("orders");
+        assertThat(later.tryLock()).isTrue();
+        kept.unlock();
+        later.unlock();
+        assertThat(registry("shop.").obtain("orders").tryLock()).isTrue();
+        assertThat(kept.tryLock()).isFalse();
+        obtainManyKeys(registry);
+        assertThat(registry.obtain("orders")).isNotSameAs(kept);
+    }
+
+    @Test
+    void a_lost_lock_is_not_forgotten_until_it_is_unlocked() {
+        var registry = registry("shop.");
+        registry.obtain("orders").lock();
+        store.revokeLock("shop.orders");
+        assertThat(registry.obtain("orders").tryLock()).isFalse();
+
+        obtainManyKeys(registry);
+
+        assertThatExceptionOfType(ConcurrentModificationException.class).isThrownBy(registry.obtain("orders")::unlock);
     }
 
     @Test
