@@ -377,7 +377,7 @@ public class ConcordCacheManager extends AbstractTransactionSupportingCacheManag
     @Override
     public void destroy() {
         try {
-            ShutdownOrder.destroyOthers(beans, beanName);
+            ClosingBeans.destroyOthers(beans, beanName);
             flush(opened);
         } finally {
             closeClient();

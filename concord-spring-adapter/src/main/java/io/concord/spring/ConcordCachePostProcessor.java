@@ -87,14 +87,14 @@ public final class ConcordCachePostProcessor
 
     @Override
     public boolean requiresDestruction(Object bean) {
-        return bean instanceof JCacheCacheManager || ShutdownOrder.isJCacheManager(bean);
+        return bean instanceof JCacheCacheManager || ClosingBeans.isJCacheManager(bean);
     }
 
     @Override
     public void postProcessBeforeDestruction(Object bean, String name) {
         var manager = replacements.remove(name);
-        if (manager != null || ShutdownOrder.isJCacheManager(bean)) {
-            ShutdownOrder.destroyOthers(beans, name);
+        if (manager != null || ClosingBeans.isJCacheManager(bean)) {
+            ClosingBeans.destroyOthers(beans, name);
         }
         if (manager != null) {
             manager.flush();

@@ -75,6 +75,11 @@ public final class ConcordConnectionAutoConfiguration {
         return new ClientLifeCycle(context);
     }
 
+    @Bean
+    static ConnectionsLast concordConnectionsLast(ConfigurableApplicationContext context) {
+        return new ConnectionsLast(context);
+    }
+
     /** A new builder for each bean that needs one, for libraries that open a connection of their own. */
     @Bean
     @Scope(BeanDefinition.SCOPE_PROTOTYPE)

@@ -5,10 +5,12 @@ import io.concord.client.HeldLock;
 import io.concord.client.LeaderListener;
 import io.concord.client.Registration;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.ApplicationEventPublisherAware;
 import org.springframework.context.SmartLifecycle;
+import org.springframework.core.task.SimpleAsyncTaskExecutor;
 import org.springframework.integration.leader.Candidate;
 import org.springframework.integration.leader.Context;
 import org.springframework.integration.leader.event.DefaultLeaderEventPublisher;
@@ -19,13 +21,21 @@ import org.springframework.integration.leader.event.LeaderEventPublisher;
  * Publishes an {@link org.springframework.integration.leader.event.OnGrantedEvent} when the instance becomes the leader, and an
  * {@link org.springframework.integration.leader.event.OnRevokedEvent} when it no longer is. If an instance fails, another one leads
  * after 30 seconds at most.
+ *
+ * <p>A shutdown publishes the end of the leadership at once. Another instance leads only after the tasks that the shutdown awaits.
  */
-public final class ConcordLeaderInitiator implements SmartLifecycle, ApplicationEventPublisherAware {
+public final class ConcordLeaderInitiator extends ContextBean
+        implements SmartLifecycle, ApplicationEventPublisherAware {
     private final Concord concord;
     private final Candidate candidate;
     private LeaderEventPublisher publisher = new DefaultLeaderEventPublisher();
     private @Nullable Registration campaign;
     private volatile @Nullable Leadership leadership;
+
+    // Only a shutdown uses these.
+    private final CompletableFuture<Void> endPublished = new CompletableFuture<>();
+    private final CompletableFuture<Void> othersDestroyed = new CompletableFuture<>();
+    private volatile @Nullable Registration ending;
 
     /**
      * @param concord stays open; the application closes it
@@ -69,8 +79,23 @@ public final class ConcordLeaderInitiator implements SmartLifecycle, Application
             last = campaign;
             campaign = null;
         }
-        if (last != null) {
+        if (last != null && isClosing()) {
+            ending = last;
+            var closed = CompletableFuture.runAsync(last::close, new SimpleAsyncTaskExecutor("concord-shutdown-"));
+            CompletableFuture.anyOf(closed, endPublished).join();
+        } else if (last != null) {
             // This waits until the listeners have heard of the end. They may call this object.
+            last.close();
+        }
+    }
+
+    /** Releases the leadership. In a closing context, first destroys the other beans. */
+    @Override
+    public void destroy() {
+        super.destroy();
+        othersDestroyed.complete(null);
+        var last = ending;
+        if (last != null) {
             last.close();
         }
     }
@@ -104,7 +129,19 @@ public final class ConcordLeaderInitiator implements SmartLifecycle, Application
                 candidate.onRevoked(ended);
             } finally {
                 // Also after a failure of the candidate, because Spring stops the endpoints of the role on this event.
+                publishEnd(ended);
+            }
+        }
+
+        /** The client releases the leadership when this has returned. */
+        private void publishEnd(Leadership ended) {
+            try {
                 publisher.publishOnRevoked(ConcordLeaderInitiator.this, ended, candidate.getRole());
+            } finally {
+                if (ending != null) {
+                    endPublished.complete(null);
+                    othersDestroyed.join();
+                }
             }
         }
     }
