@@ -26,7 +26,7 @@ public interface Lease extends AutoCloseable {
      */
     CompletableFuture<Void> lost();
 
-    /** Ends the lease and deletes its entries. If the cluster does not answer, the lease ends with its time to live. */
+    /** Ends the lease and deletes its entries. If the cluster does not answer in time, the client goes on trying in the background. */
     @Override
     void close();
 }

@@ -5,6 +5,8 @@ import io.concord.client.RefusedException;
 import io.concord.spi.Failures;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import net.javacrumbs.shedlock.core.AbstractSimpleLock;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.SimpleLock;
@@ -26,6 +28,9 @@ final class TaskLock extends AbstractSimpleLock {
         var elapsed = ttl(lockConfiguration.getLockAtMostFor()).minus(held.remaining());
         var left = ttl(lockConfiguration.getLockAtLeastFor()).minus(elapsed);
         if (left.toMillis() > 0) {
+            // The cluster would keep the lock longer after an outage.
+            CompletableFuture.delayedExecutor(left.toMillis(), TimeUnit.MILLISECONDS)
+                    .execute(held::closeAsync);
             extend(left);
         } else {
             held.closeAsync().exceptionally(failure -> false).join();

@@ -1,8 +1,11 @@
 package io.concord.shedlock;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.awaitility.Awaitility.await;
 
 import io.concord.client.Concord;
+import io.concord.client.ConcordException;
 import io.concord.embedded.ConcordTest;
 import io.concord.embedded.EmbeddedConcord;
 import java.time.Duration;
@@ -10,6 +13,7 @@ import java.time.Instant;
 import java.util.Optional;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.SimpleLock;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @ConcordTest
@@ -66,6 +70,24 @@ class ConcordLockProviderTest extends LockProviderContract {
         assertThat(lock("nightly", HOUR, Duration.ZERO)).isEmpty();
         store.advance(Duration.ofMinutes(1).plusSeconds(5));
         assertThat(lock("nightly", HOUR, Duration.ZERO)).isPresent();
+    }
+
+    @Test
+    @Tag("wide")
+    void a_task_that_ends_during_an_outage_keeps_its_lock_only_for_the_shortest_time() {
+        var concord = store.client().timeout(Duration.ofSeconds(2)).connect();
+        await().atMost(TIMEOUT)
+                .ignoreExceptions()
+                .until(() -> concord.entries().get("none").isEmpty());
+        var lock = new ConcordLockProvider(concord)
+                .lock(new LockConfiguration(Instant.now(), "nightly", HOUR, Duration.ofSeconds(3)))
+                .orElseThrow();
+
+        var outage = store.cutOff(concord);
+        assertThatExceptionOfType(ConcordException.class).isThrownBy(lock::unlock);
+        outage.close();
+
+        await().until(() -> lock("nightly", HOUR, Duration.ZERO).isPresent());
     }
 
     @Test

@@ -145,6 +145,7 @@ public final class ConcordClient implements Concord, EmbeddedLink.Client, Suspen
 
     @Override
     public Runnable suspend() {
+        coordinator.beforeCheckpoint();
         return calls.connection().suspend();
     }
 

@@ -45,6 +45,9 @@ final class Claim implements HeldLock {
     private OptionalLong alarmNanos = OptionalLong.empty();
     private Runnable alarm = () -> {};
 
+    /** The {@link Coordinator#cluster} that has granted the token. */
+    private int cluster;
+
     /** How long a lock lasts without its holder. */
     sealed interface Lifetime {
         /** The lock ends with a lease. If that is lost, the supplier returns another one. */
@@ -299,7 +302,12 @@ final class Claim implements HeldLock {
 
         @Override
         public void ask(int call, LockState.Place place, Duration wait) {
-            send(call, () -> queue.ask(place, wait), (token, now) -> state.granted(call, token, now));
+            send(call, () -> queue.ask(place, wait), (token, now) -> {
+                if (state.token() == 0) {
+                    cluster = coordinator.cluster();
+                }
+                state.granted(call, token, now);
+            });
         }
 
         @Override
@@ -312,7 +320,22 @@ final class Claim implements HeldLock {
 
         @Override
         public void release(int call, long token) {
-            send(call, () -> queue.release(token), (wasQueued, now) -> state.removed(call, wasQueued, now));
+            // After a failure, only a read waits for the cluster. A waiting write would also reach a new cluster.
+            boolean readsFirst = isLost || cleanedUp.isCompletedExceptionally();
+            int granting = cluster;
+            send(
+                    call,
+                    () -> (readsFirst ? queue.contains(token) : CompletableFuture.completedFuture(true))
+                            .thenCompose(isQueued -> isQueued && granting == coordinator.cluster()
+                                    ? queue.release(token)
+                                    : CompletableFuture.completedFuture(false)),
+                    (wasQueued, now) -> state.removed(call, wasQueued, now));
+        }
+
+        @Override
+        public void abandon(LockState.Place place) {
+            calls.add(() ->
+                    coordinator.giveBack(() -> queue.ask(place, Duration.ZERO).thenCompose(queue::release)));
         }
 
         private <T> void send(int call, Supplier<CompletableFuture<T>> request, ObjLongConsumer<T> answered) {

@@ -1,6 +1,7 @@
 package io.concord.client.internal.locks;
 
 import io.concord.client.internal.call.Calls;
+import io.concord.client.internal.call.GiveBack;
 import io.concord.spi.Futures;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -10,8 +11,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +38,7 @@ public final class Coordinator {
     private boolean hasEndedLeases;
 
     private final AtomicReference<@Nullable CompletableFuture<KeptLease>> session = new AtomicReference<>();
+    private final AtomicInteger cluster = new AtomicInteger();
     private volatile boolean closed;
 
     /** @param timeout how long a {@code close} waits for the cluster */
@@ -51,7 +55,23 @@ public final class Coordinator {
     }
 
     private void forgetCluster() {
-        copy(leases).forEach(KeptLease::forgetCluster);
+        cluster.incrementAndGet();
+        copy(leases).forEach(lease -> lease.lose("the cluster was created again"));
+    }
+
+    /** Returns a number that changes with each new cluster, which gives the old tokens and ids of leases to other clients. */
+    int cluster() {
+        return cluster.get();
+    }
+
+    /** Notes that several processes may go on with the present leases, because each is restored from the same checkpoint. */
+    public void beforeCheckpoint() {
+        copy(leases).forEach(KeptLease::beforeCheckpoint);
+    }
+
+    /** See {@link GiveBack#begin}. */
+    CompletableFuture<?> giveBack(Supplier<CompletableFuture<?>> removal) {
+        return GiveBack.begin((pause, task) -> host.after(pause.toNanos(), task), removal);
     }
 
     LockHost host() {

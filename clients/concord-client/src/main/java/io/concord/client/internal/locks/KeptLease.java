@@ -20,6 +20,7 @@ public final class KeptLease implements Lease {
     private final Coordinator coordinator;
     private final LockHost host;
     private final long id;
+    private final int cluster;
     private final Duration ttl;
     private final Duration third;
     private final Validity validity;
@@ -28,13 +29,15 @@ public final class KeptLease implements Lease {
     private final AtomicBoolean isOver = new AtomicBoolean();
     private final AtomicBoolean isClosed = new AtomicBoolean();
     private volatile boolean isLost;
-    private volatile boolean isOfOldCluster;
+    private volatile boolean isUnanswered;
+    private volatile boolean mayBeShared;
     private volatile String lastFailure = "the process was paused, or the cluster has not answered";
 
     private KeptLease(Coordinator coordinator, long id, Duration ttl, long sentNanos) {
         this.coordinator = coordinator;
         this.host = coordinator.host();
         this.id = id;
+        this.cluster = coordinator.cluster();
         this.ttl = ttl;
         this.third = ttl.dividedBy(RENEWALS);
         this.validity = new Validity(sentNanos, ttl, third);
@@ -79,8 +82,10 @@ public final class KeptLease implements Lease {
     @Override
     public Duration remaining() {
         long now = host.nanoTime();
-        if (!validity.isSafe(now)) {
-            lose("it was not renewed in time: " + lastFailure);
+        if (!validity.isSafe(now) && lose("it was not renewed in time: " + lastFailure) && !mayBeShared) {
+            // The cluster may keep the lease much longer than its holder has to stop.
+            isUnanswered = true;
+            host.after(validity.endNanos() - now, this::closeAsync);
         }
         return isOver.get() ? Duration.ZERO : Duration.ofNanos(validity.endNanos() - now);
     }
@@ -104,13 +109,20 @@ public final class KeptLease implements Lease {
                         isOver.set(true);
                         validity.end();
                         coordinator.leaseEnded(this, "its lease was closed");
-                        return isOfOldCluster
-                                ? CompletableFuture.<Void>completedFuture(null)
-                                : host.revokeLease(id).thenRun(() -> {});
+                        return coordinator.giveBack(this::revoke);
                     })
                     .whenComplete((answer, failure) -> revoked.complete(null));
         }
         return revoked;
+    }
+
+    /** After a failure, only a read waits for the cluster. A waiting write would also reach a new cluster. */
+    private CompletableFuture<?> revoke() {
+        var answered = isUnanswered ? host.keysOfLease(id) : CompletableFuture.completedFuture(null);
+        isUnanswered = true;
+        return answered.thenCompose(keys -> cluster == coordinator.cluster()
+                ? host.revokeLease(id).thenRun(() -> {})
+                : CompletableFuture.completedFuture(null));
     }
 
     /** Renews the lease at once. Completes when the application has handled a loss, if there is one. */
@@ -119,20 +131,22 @@ public final class KeptLease implements Lease {
         return renewal.thenCompose(renewed -> isLost ? lost.handled() : CompletableFuture.completedFuture(null));
     }
 
-    /** Loses the lease and never revokes it, because a new cluster gives its id to another client. */
-    void forgetCluster() {
-        isOfOldCluster = true;
-        lose("the cluster was created again");
+    /** Keeps the lease from being revoked after its loss, because another restored process may still renew it. */
+    void beforeCheckpoint() {
+        mayBeShared = true;
     }
 
-    void lose(String reason) {
-        if (!isOver.getAndSet(true)) {
-            isLost = true;
-            validity.end();
-            host.log(Level.WARNING, "the lease " + id + " is lost, and with it its locks and entries: " + reason, null);
-            coordinator.leaseEnded(this, "its lease is lost: " + reason);
-            host.tell(lost::give);
+    /** Returns false if the lease has ended before. */
+    boolean lose(String reason) {
+        if (isOver.getAndSet(true)) {
+            return false;
         }
+        isLost = true;
+        validity.end();
+        host.log(Level.WARNING, "the lease " + id + " is lost, and with it its locks and entries: " + reason, null);
+        coordinator.leaseEnded(this, "its lease is lost: " + reason);
+        host.tell(lost::give);
+        return true;
     }
 
     private void watch() {

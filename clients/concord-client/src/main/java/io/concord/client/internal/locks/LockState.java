@@ -4,6 +4,7 @@ import io.concord.client.IndeterminateException;
 import io.concord.client.RefusedException;
 import io.concord.client.UnavailableException;
 import io.concord.client.internal.call.Failures;
+import io.concord.client.internal.call.GiveBack;
 import io.concord.core.protocol.Durations;
 import io.concord.core.protocol.ErrorCode;
 import java.time.Duration;
@@ -37,7 +38,6 @@ final class LockState {
     private static final Duration UNLEASED_WAIT_MAX = Duration.ofMinutes(1);
 
     private static final long ASK_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
-    private static final long REMOVAL_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /** The cluster carries out a write up to two seconds after its timeout. */
     private static final long LATE_WRITE_NANOS = TimeUnit.SECONDS.toNanos(3);
@@ -80,6 +80,9 @@ final class LockState {
         /** Needs {@link #removed} or {@link #failed}. */
         void release(int call, long token);
 
+        /** Removes a place whose lease is lost. Needs no answer. */
+        void abandon(Place place);
+
         /** The cluster does not know this lease. */
         void leaseMissing(long leaseId);
 
@@ -108,6 +111,7 @@ final class LockState {
     private boolean mayBeQueued;
     private long token;
     private boolean hadLostLease;
+    private int lateRemovals;
 
     /** Whether the application has got the lock and has not stopped. */
     private boolean isInUse;
@@ -248,12 +252,15 @@ final class LockState {
         tick(now);
     }
 
-    /** Handles the end of a lease. If the cluster still has it, it expires there, and the place with it. */
+    /** Handles the end of a lease. The cluster may still have it, so a waiting place must not block the queue. */
     void leaseEnded(long leaseId, String reason, long now) {
         if (leaseId == leaseId() && phase == Phase.HELD) {
             lose(now - validity().stopNanos() < 0 ? Phase.LOST : Phase.UNCERTAIN, reason);
         } else if (leaseId == leaseId() && phase == Phase.WAITING) {
             isCalling = false;
+            if (now - validity().stopNanos() >= 0) {
+                effects.abandon(place());
+            }
             placeGone(new RefusedException(ErrorCode.LEASE_NOT_FOUND.code(), reason), now);
         }
         tick(now);
@@ -366,7 +373,7 @@ final class LockState {
         // A token can be revoked while its request waits in the queue.
         mayBeQueued |=
                 failure instanceof IndeterminateException || Failures.isRefusal(failure, ErrorCode.TOKEN_REVOKED);
-        if (!(failure instanceof UnavailableException || failure instanceof IndeterminateException)) {
+        if (!GiveBack.isUnanswered(failure)) {
             refuse(failure, now);
         } else if (left(waitEndNanos, now).isZero()) {
             refuse(
@@ -378,15 +385,19 @@ final class LockState {
         }
     }
 
-    /** Tries again for as long as the entry can last. The client may still renew its lease. */
+    /** Tries again for as long as the entry can last. The client may still renew its lease, and revokes a lost one. */
     private void removalFailed(Throwable failure, long now) {
         long lastNanos = Validity.later(
                 validity().endNanos(),
                 place().joinedNanos() + place().ttlAfter(Duration.ZERO).toNanos());
         boolean mayLast = now - (leaseId() == 0 ? lastNanos : validity().endNanos()) < 0;
+        if (!mayLast && leaseId() == 0 && GiveBack.isUnanswered(failure)) {
+            // The time of the cluster may stand still.
+            mayLast = lateRemovals++ < GiveBack.RETRIES_MAX;
+        }
         if (mayLast && safeguards.contains(Safeguard.WITHDRAW_UNTIL_CONFIRMED)) {
             effects.cleanedUp(false, failure);
-            nextCallNanos = now + REMOVAL_PAUSE_NANOS;
+            nextCallNanos = now + GiveBack.PAUSE.toNanos();
         } else {
             finish(false, failure);
         }

@@ -7,8 +7,10 @@ import io.concord.client.Entries;
 import io.concord.client.Entry;
 import io.concord.client.Instance;
 import io.concord.client.Services;
+import io.concord.client.Transaction;
 import io.concord.client.Ttl;
 import io.concord.client.internal.call.Calls;
+import io.concord.client.internal.call.GiveBack;
 import io.concord.client.internal.call.JsonWriter;
 import io.concord.client.internal.call.WriteHeaders;
 import io.concord.client.internal.entries.StoredTransaction;
@@ -106,7 +108,14 @@ final class Presence {
                 .thenCompose(answer -> findEqual())
                 .thenCompose(found -> found.map(entry ->
                                 takeOver(before, entry).thenAccept(revision -> own = new Own(entry.value(), revision)))
-                        .orElseGet(() -> CompletableFuture.completedFuture(null)));
+                        .orElseGet(() ->
+                                before.isPresent() ? registerIfRemoved() : CompletableFuture.completedFuture(null)));
+    }
+
+    /** A predecessor's late removal can come between the registration and the takeover. */
+    private CompletableFuture<Void> registerIfRemoved() {
+        return store.getAsync(key)
+                .thenCompose(found -> found.isEmpty() ? register(found) : CompletableFuture.completedFuture(null));
     }
 
     /** Returns the entry, unless a successor has written other data. */
@@ -154,16 +163,23 @@ final class Presence {
     synchronized CompletableFuture<?> end() {
         ended = true;
 
-        return last.handle((answer, failure) -> answer)
-                .thenCompose(answer -> ownRevision())
-                .thenCompose(revision ->
-                        transaction().ifRevision(key, revision).delete(key).commitAsync());
+        return last.handle((answer, failure) -> answer).thenCompose(answer -> remove().thenRun(() -> {}));
     }
 
-    private CompletableFuture<Long> ownRevision() {
+    /** Retries only with a known revision. Later, an equal entry may be that of a successor. */
+    private CompletableFuture<?> remove() {
         var known = own;
-        return known == null
-                ? findEqual().thenApply(found -> found.map(Entry::revision).orElse(Entries.ABSENT))
-                : CompletableFuture.completedFuture(known.revision());
+        if (known == null) {
+            return findEqual()
+                    .thenApply(found -> found.map(Entry::revision).orElse(Entries.ABSENT))
+                    .thenCompose(revision -> removal(revision).commitAsync());
+        }
+        return GiveBack.begin(
+                calls::later,
+                () -> removal(known.revision()).ifValue(key, known.value()).commitAsync());
+    }
+
+    private Transaction removal(long revision) {
+        return transaction().ifRevision(key, revision).delete(key);
     }
 }
