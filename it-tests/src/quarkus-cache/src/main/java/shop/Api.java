@@ -3,12 +3,14 @@ package shop;
 import archive.OldBook;
 import io.concord.jcache.api.ConcordCache;
 import io.concord.quarkus.runtime.Caches;
+import io.quarkus.arc.Arc;
 import io.quarkus.cache.Cache;
 import io.quarkus.cache.CacheName;
 import io.quarkus.cache.CaffeineCache;
 import io.quarkus.hibernate.orm.PersistenceUnit;
 import io.quarkus.narayana.jta.QuarkusTransaction;
 import io.quarkus.qute.Template;
+import io.quarkus.runtime.ExecutorRecorder;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Inject;
 import jakarta.transaction.Synchronization;
@@ -21,6 +23,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.eclipse.microprofile.config.ConfigProvider;
@@ -169,6 +172,7 @@ public class Api {
             case "all" -> prices.dropAll();
             case "file" -> carts.as(CaffeineCache.class).put(id, CompletableFuture.completedFuture(prices.file()));
             case "cart" -> put.run();
+            case "at-shutdown" -> ExecutorRecorder.getCurrent().execute(() -> evictAfterContainer(id));
             case "refill" -> prices.refill(put);
             case "cart-if" -> carts.invalidateIf(id::equals).await().indefinitely();
             case "book" -> transaction.run(() -> Book.<Book>findById(id).price = "new");
@@ -177,6 +181,14 @@ public class Api {
             default -> throw new NotFoundException(step);
         }
         return "done";
+    }
+
+    /** Quarkus awaits its workers after the end of its container. */
+    private void evictAfterContainer(String id) {
+        while (Arc.container() != null) {
+            LockSupport.parkNanos(10_000_000);
+        }
+        carts.invalidate(id).await().indefinitely();
     }
 
     /** Runs on the event loop. Appends the tenant and the thread that the caller has afterwards. */

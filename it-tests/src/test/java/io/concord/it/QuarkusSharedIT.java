@@ -1,6 +1,7 @@
 package io.concord.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -37,5 +38,19 @@ class QuarkusSharedIT extends QuarkusContract {
         try (outage) {
             assertThat(call(writer, "write/uncached")).isEqualTo("done");
         }
+    }
+
+    @Test
+    @Order(Order.DEFAULT + 3)
+    void a_task_that_the_shutdown_awaits_can_evict() {
+        await().atMost(WebProcess.TIMEOUT).ignoreExceptions().until(() -> {
+            call(writer, "write/cart");
+            return call(reader, "read/cart").equals("new");
+        });
+        call(writer, "write/at-shutdown");
+
+        writer.close();
+
+        assertThat(call(reader, "read/cart")).isEqualTo("absent");
     }
 }

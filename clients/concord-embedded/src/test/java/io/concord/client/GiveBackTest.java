@@ -140,8 +140,11 @@ class GiveBackTest {
         // The new cluster gives the same numbers to another client.
         try (var next = server(newDisk).start()) {
             token = lastingToken(next);
-            var other =
-                    Concord.builder().endpoints(next.endpoint()).token(token).timeout(SOON).connect();
+            var other = Concord.builder()
+                    .endpoints(next.endpoint())
+                    .token(token)
+                    .timeout(SOON)
+                    .connect();
             clients.add(other);
             await().atMost(PATIENCE).ignoreExceptions().until(() -> places(other, "none/") == 0);
             var lease = other.leases().grant(HOUR);

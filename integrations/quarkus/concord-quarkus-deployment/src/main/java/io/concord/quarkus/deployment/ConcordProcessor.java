@@ -7,7 +7,6 @@ import io.concord.quarkus.runtime.CallContexts;
 import io.concord.quarkus.runtime.ConcordRecorder;
 import io.concord.quarkus.runtime.Interceptors;
 import io.concord.quarkus.runtime.RequestSession;
-import io.quarkus.arc.BeanDestroyer;
 import io.quarkus.arc.deployment.AdditionalBeanBuildItem;
 import io.quarkus.arc.deployment.AnnotationsTransformerBuildItem;
 import io.quarkus.arc.deployment.ExcludedTypeBuildItem;
@@ -32,6 +31,7 @@ import io.quarkus.deployment.annotations.ExecutionTime;
 import io.quarkus.deployment.annotations.Record;
 import io.quarkus.deployment.builditem.ApplicationIndexBuildItem;
 import io.quarkus.deployment.builditem.FeatureBuildItem;
+import io.quarkus.deployment.builditem.ShutdownContextBuildItem;
 import io.quarkus.deployment.metrics.MetricsFactoryConsumerBuildItem;
 import io.quarkus.smallrye.health.deployment.spi.HealthBuildItem;
 import jakarta.inject.Singleton;
@@ -105,7 +105,10 @@ class ConcordProcessor {
     @BuildStep
     @Record(ExecutionTime.STATIC_INIT)
     SyntheticBeanBuildItem caches(
-            ConcordRecorder recorder, ApplicationIndexBuildItem application, Capabilities capabilities) {
+            ConcordRecorder recorder,
+            ApplicationIndexBuildItem application,
+            Capabilities capabilities,
+            ShutdownContextBuildItem shutdown) {
         var allowed = application.getIndex().getKnownClasses().stream()
                 .map(type -> type.name().packagePrefix())
                 .filter(Objects::nonNull)
@@ -118,8 +121,7 @@ class ConcordProcessor {
         }
         return SyntheticBeanBuildItem.configure(Caches.class)
                 .scope(Singleton.class)
-                .supplier(recorder.caches(allowed))
-                .destroyer(BeanDestroyer.AutoCloseableDestroyer.class)
+                .supplier(recorder.caches(allowed, shutdown))
                 .unremovable()
                 .done();
     }

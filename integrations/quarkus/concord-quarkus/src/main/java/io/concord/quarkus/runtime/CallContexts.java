@@ -55,6 +55,10 @@ public class CallContexts implements CallContext, DatabaseSession.Source, Report
     }
 
     private boolean usesRequestSession() {
-        return transaction() == null && Arc.container().requestContext().isActive();
+        // Null for a task that Quarkus awaits at its shutdown.
+        var container = Arc.container();
+        return transaction() == null
+                && container != null
+                && container.requestContext().isActive();
     }
 }

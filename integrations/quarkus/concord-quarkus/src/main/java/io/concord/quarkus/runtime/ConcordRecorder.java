@@ -3,9 +3,11 @@ package io.concord.quarkus.runtime;
 import io.quarkus.arc.Arc;
 import io.quarkus.cache.CacheManager;
 import io.quarkus.cache.CacheManagerInfo;
+import io.quarkus.runtime.ShutdownContext;
 import io.quarkus.runtime.annotations.Recorder;
 import io.quarkus.runtime.metrics.MetricsFactory;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -15,8 +17,15 @@ public class ConcordRecorder {
     /** The value of {@code quarkus.cache.type}. */
     public static final String TYPE = "concord";
 
-    public Supplier<Caches> caches(List<String> allowedClasses) {
-        return () -> new Caches(allowedClasses);
+    /** The caches close last. Quarkus awaits its workers only after it has destroyed the beans. */
+    public Supplier<Caches> caches(List<String> allowedClasses, ShutdownContext shutdown) {
+        var opened = new CopyOnWriteArrayList<Caches>();
+        shutdown.addLastShutdownTask(() -> opened.forEach(Caches::close));
+        return () -> {
+            var caches = new Caches(allowedClasses);
+            opened.add(caches);
+            return caches;
+        };
     }
 
     public CacheManagerInfo cacheType() {
