@@ -11,7 +11,8 @@ final class DetachedDeletes implements DeleteEventListener {
     public void onDelete(DeleteEvent event) {
         var session = event.getSession();
         var entity = event.getObject();
-        if (Hibernate.isInitialized(entity)
+        if (TransactionContext.exists(session)
+                && Hibernate.isInitialized(entity)
                 && !session.getPersistenceContextInternal().isEntryFor(Hibernate.unproxy(entity))) {
             TransactionContext.of(session).hasDetached = true;
         }

@@ -11,7 +11,6 @@ import org.hibernate.engine.jdbc.internal.JdbcServicesImpl;
 import org.hibernate.engine.jdbc.internal.JdbcServicesInitiator;
 import org.hibernate.engine.jdbc.spi.JdbcServices;
 import org.hibernate.engine.jdbc.spi.SqlStatementLogger;
-import org.hibernate.engine.spi.SharedSessionContractImplementor;
 import org.hibernate.service.spi.ServiceRegistryImplementor;
 import org.hibernate.sql.exec.spi.ExecutionContext;
 import org.hibernate.sql.exec.spi.JdbcMutationExecutor;
@@ -60,7 +59,7 @@ final class StatementObserver extends JdbcServicesImpl {
         var executor = super.getJdbcMutationExecutor();
         return (update, bindings, statements, check, context) -> {
             int rows = executor.execute(update, bindings, statements, check, context);
-            if (isObserved(context.getSession())) {
+            if (TransactionContext.exists(context.getSession())) {
                 var declared = declaredTables(update);
                 var text = tablesOf(context).read(update.getSqlString());
                 // HQL also declares the tables that it only reads.
@@ -79,7 +78,7 @@ final class StatementObserver extends JdbcServicesImpl {
     private @Nullable Object select(Method method, Object @Nullable [] arguments) throws Throwable {
         var executor = super.getJdbcSelectExecutor();
         var context = contextAmong(arguments);
-        if (arguments == null || context == null || !isObserved(context.getSession())) {
+        if (arguments == null || context == null || !TransactionContext.exists(context.getSession())) {
             return Proxies.call(executor, method, arguments);
         }
         var query = (JdbcOperation) arguments[0];
@@ -113,10 +112,6 @@ final class StatementObserver extends JdbcServicesImpl {
             }
         }
         return null;
-    }
-
-    private static boolean isObserved(SharedSessionContractImplementor session) {
-        return session.getCacheTransactionSynchronization() instanceof TransactionContext;
     }
 
     private static Tables tablesOf(ExecutionContext context) {

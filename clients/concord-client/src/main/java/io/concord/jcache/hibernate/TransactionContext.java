@@ -76,6 +76,11 @@ final class TransactionContext implements CacheTransactionSynchronization {
         this.opened = start.stamp();
     }
 
+    /** Returns false if the persistence unit has no region. Code that runs outside a region must ask this first. */
+    static boolean exists(SharedSessionContractImplementor session) {
+        return session.getCacheTransactionSynchronization() instanceof TransactionContext;
+    }
+
     /** Sessions that share a connection have the context of its owner. */
     static TransactionContext of(SharedSessionContractImplementor session) {
         var owner =

@@ -37,7 +37,7 @@ record WriteObserver(MutationExecutorService executors) implements MutationExecu
     public MutationExecutor createExecutor(
             BatchKeyAccess batch, MutationOperationGroup write, SharedSessionContractImplementor session) {
         var executor = executors.createExecutor(batch, write, session);
-        if (!(session.getCacheTransactionSynchronization() instanceof TransactionContext)) {
+        if (!TransactionContext.exists(session)) {
             return executor;
         }
         var context = TransactionContext.of(session);
