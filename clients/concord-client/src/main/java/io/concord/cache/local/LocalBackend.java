@@ -272,14 +272,14 @@ public final class LocalBackend implements Backend, NoticeSource {
             entry.named(key.name());
         }
         if (key.isExact()) {
-            entry.digested(value.digest(), value.tags(), digests);
+            entry.digested(value.outlastedDigest(), value.tags(), digests);
         }
         return key.isUnchanged() && store(entry.weighing(value.weight()), replacing, now);
     }
 
     private boolean matches(LocalEntry entry, long digest) {
         return mutualEvictions.matches(
-                name(entry, entry.key()), new WeighedValue(entry.value(), entry.tags(), 0, digest), digest);
+                name(entry, entry.key()), new WeighedValue(entry.value(), entry.tags(), 0), digest);
     }
 
     /**
@@ -518,7 +518,7 @@ public final class LocalBackend implements Backend, NoticeSource {
     public CompletionStage<Long> evictRow(
             Key name, long since, boolean isStrict, Supplier<CompletionStage<Long>> throughLog) {
         cluster.requireOpen();
-        var check = new OwnChange.Check(new int[] {name.fingerprint()}, since, isStrict, NO_DIGEST);
+        var check = new OwnChange.Check(new int[] {name.fingerprint()}, since, isStrict, NO_DIGEST, NO_DIGEST);
         return evict(new Scope.One(name), check, stamp -> stamp, throughLog);
     }
 

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * a hash of its value, the <i>digest</i>, so that the other instances keep an equal value. So the cause is that the values differ, or cannot
  * be compared. Thread-safe.
  *
- * <p>A value cannot be compared if it contains a lambda, a lock or an unloaded lazy association, or has more than
+ * <p>A value cannot be compared if it contains a lambda, a lock or an association that can still be loaded, or has more than
  * 200,000 parts. An ambiguous key has the same effect, and so has a cache whose evictions are written to the Raft log.
  */
 final class MutualEvictions {
@@ -68,7 +68,7 @@ final class MutualEvictions {
 
     /** Returns whether a stored value has the digest of a put now. The application may have changed the object. */
     boolean matches(Key name, WeighedValue stored, long digest) {
-        boolean isIntact = stored.digestFor(name) == digest;
+        boolean isIntact = stored.withDigest(name).outlastedDigest() == digest;
         synchronized (this) {
             var watched = byName.get(name.fingerprint());
             if (watched != null) {

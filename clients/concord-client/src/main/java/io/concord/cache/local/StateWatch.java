@@ -135,7 +135,7 @@ public record StateWatch(LocalBackend entries) {
         if (result == null) {
             signs().answered(name.fingerprint(), new StateSigns.Answer(true, Slot.NO_DIGEST, 0));
         } else {
-            answer(name, new WeighedValue(result, Tags.of(policy.tags(key, result)), 0, Slot.NO_DIGEST));
+            answer(name, new WeighedValue(result, Tags.of(policy.tags(key, result)), 0));
         }
     }
 

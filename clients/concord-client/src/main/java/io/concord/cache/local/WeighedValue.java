@@ -11,11 +11,17 @@ import io.concord.jcache.api.DerivedValue;
  *
  * @param weight counts against {@code max-size}
  * @param digest see {@link Slot#digest}
+ * @param isAttached see {@link ValueDigest#isAttached}
  */
-record WeighedValue(Object value, Tags tags, long weight, long digest) {
-    /** Computes the digest of the value as it is now, with its key and its tags. */
-    long digestFor(Key name) {
-        return digestFor(name, ValueDigest.ofAll(DerivedValue.plain(value)));
+record WeighedValue(Object value, Tags tags, long weight, long digest, boolean isAttached) {
+    WeighedValue(Object value, Tags tags, long weight) {
+        this(value, tags, weight, Slot.NO_DIGEST, false);
+    }
+
+    /** Adds the digest of the value as it is now, with its key and its tags. */
+    WeighedValue withDigest(Key name) {
+        var whole = ValueDigest.ofAll(DerivedValue.plain(value));
+        return new WeighedValue(value, tags, weight, digestFor(name, whole), whole.isAttached());
     }
 
     long digestFor(Key name, ValueDigest whole) {
@@ -24,7 +30,8 @@ record WeighedValue(Object value, Tags tags, long weight, long digest) {
         return whole.obstacle().isPresent() ? Slot.NO_DIGEST : whole.with(salt.toString());
     }
 
-    WeighedValue withDigest(long own) {
-        return new WeighedValue(value, tags, weight, own);
+    /** Returns the digest of the puts that this value outlasts. That may be none, although its own put spares equal values. */
+    long outlastedDigest() {
+        return isAttached ? Slot.NO_DIGEST : digest;
     }
 }

@@ -13,6 +13,7 @@ import java.util.function.Supplier;
 public final class ValueDigest {
     private final long total;
     private final boolean isRead;
+    private final boolean isAttached;
     private final Optional<String> obstacle;
     private final Supplier<PathHashes> paths;
 
@@ -20,6 +21,7 @@ public final class ValueDigest {
         var graph = new ValueGraph(value, isLenient);
         this.total = GraphHash.of(graph.root);
         this.isRead = graph.root.isRead;
+        this.isAttached = graph.isAttached;
         this.obstacle = graph.obstacle();
         if (isLenient) {
             // The verifier keeps such a digest for minutes, and the paths need less memory than the graph.
@@ -43,6 +45,11 @@ public final class ValueDigest {
     /** Describes a part that cannot be read; empty if there is none. */
     public Optional<String> obstacle() {
         return obstacle;
+    }
+
+    /** Returns whether an unloaded association still has its session. It can then gain data from an old snapshot, which the hash lacks. */
+    public boolean isAttached() {
+        return isAttached;
     }
 
     /** Returns false if nothing can be compared. */

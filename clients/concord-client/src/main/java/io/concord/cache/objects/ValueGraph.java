@@ -75,6 +75,9 @@ final class ValueGraph {
 
     final Node root;
 
+    /** See {@link ValueDigest#isAttached}. */
+    boolean isAttached;
+
     private final boolean isLenient;
     private final MessageDigest sha = Sha256.newDigest();
     private final Map<Class<?>, IdentityHashMap<Object, Node>> knownByView = new HashMap<>();
@@ -180,7 +183,7 @@ final class ValueGraph {
         if (text != null) {
             object.node().text = text;
         } else if (LazyParts.isNotLoaded(value)) {
-            skip(object, "is lazy");
+            readUnloaded(object);
         } else if (HibernateValues.isCollection(value)) {
             var wrapped = HibernateValues.wrapped(value);
             if (isContainer(wrapped)) {
@@ -190,6 +193,17 @@ final class ValueGraph {
             }
         } else if (!readProjected(object)) {
             readParts(value instanceof Map ? object.as(Object.class) : object);
+        }
+    }
+
+    /** An association that has read nothing has no data that could be stale, apart from its owner's or its target's id. */
+    private void readUnloaded(Due object) {
+        var association = isLenient ? null : HibernateValues.untouched(object.value());
+        if (association == null) {
+            skip(object, "is lazy");
+        } else {
+            isAttached |= association.isAttached();
+            readContent(object.as(Object.class), "unloaded " + association.name(), association.id());
         }
     }
 

@@ -86,6 +86,35 @@ public final class HibernateValues {
         return OwnFields.read(OwnFields.read(proxy, INTERCEPTOR), "target");
     }
 
+    /**
+     * A collection or proxy that has no data but an id.
+     *
+     * @param name the role of the collection, or the name of the entity
+     * @param isAttached whether it still has a session, so that it can be loaded at any time
+     */
+    public record Untouched(String name, Object id, boolean isAttached) {}
+
+    /** Returns null if a lazy part is not Hibernate's, knows its size, has queued changes, or can be loaded without a session. */
+    public static @Nullable Untouched untouched(Object notLoaded) {
+        boolean isProxy = isProxy(notLoaded);
+        var state = isProxy ? OwnFields.read(notLoaded, INTERCEPTOR) : notLoaded;
+        boolean isPlain = Boolean.FALSE.equals(OwnFields.read(state, "allowLoadOutsideTransaction"))
+                && OwnFields.read(state, "temporalIdentifier") == null
+                && (isProxy
+                        || (isCollection(notLoaded)
+                                && OwnFields.read(state, "operationQueue") == null
+                                && Objects.equals(OwnFields.read(state, "cachedSize"), -1)));
+        var id = OwnFields.read(state, isProxy ? "id" : "key");
+        boolean isAttached = OwnFields.read(state, "session") != null;
+        // Another thread may have loaded the part, and then closed its session.
+        return isPlain
+                        && id != null
+                        && LazyParts.isNotLoaded(notLoaded)
+                        && OwnFields.read(state, isProxy ? "entityName" : "role") instanceof String name
+                ? new Untouched(name, id, isAttached)
+                : null;
+    }
+
     /** Returns the entity of a loaded proxy, and any other object itself. */
     public static Object unproxied(Object object) {
         return isProxy(object) ? Objects.requireNonNullElse(targetOf(object), object) : object;

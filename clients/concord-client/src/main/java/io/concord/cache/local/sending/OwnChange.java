@@ -33,11 +33,12 @@ public final class OwnChange {
      * @param since none of the fingerprints may have changed after this stamp
      * @param isStrict whether the result must include each change that has reached the leader before this one
      * @param digest of the value, if other instances may keep an equal one
+     * @param outlasted the digest of other puts that do not count as changes
      */
     // Justification: checks are never compared.
     @SuppressWarnings("ArrayRecordComponent")
-    public record Check(int[] fingerprints, long since, boolean isStrict, long digest) {
-        public static final Check NONE = new Check(new int[0], Put.ANY_TIME, false, Slot.NO_DIGEST);
+    public record Check(int[] fingerprints, long since, boolean isStrict, long digest, long outlasted) {
+        public static final Check NONE = new Check(new int[0], Put.ANY_TIME, false, Slot.NO_DIGEST, Slot.NO_DIGEST);
     }
 
     /** @param onApplied gets the {@link #stamp} before the other instances confirm the notice */
@@ -50,7 +51,7 @@ public final class OwnChange {
 
     /** Call it before the cache records this change. */
     void takeStamp(long tick) {
-        stamp = check.since() != Put.ANY_TIME && cache.refuses(check.fingerprints(), check.since(), check.digest())
+        stamp = check.since() != Put.ANY_TIME && cache.refuses(check.fingerprints(), check.since(), check.outlasted())
                 ? Put.CHANGED
                 : tick;
     }
@@ -66,7 +67,7 @@ public final class OwnChange {
     }
 
     public long stamp() {
-        return check.isStrict() && cache.isChangedSince(check.fingerprints(), stamp, check.digest())
+        return check.isStrict() && cache.isChangedSince(check.fingerprints(), stamp, check.outlasted())
                 ? Put.CHANGED
                 : stamp;
     }
