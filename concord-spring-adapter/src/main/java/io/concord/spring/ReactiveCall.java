@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Subscription;
@@ -17,6 +18,7 @@ import org.springframework.core.ReactiveAdapterRegistry;
 import reactor.core.CoreSubscriber;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
 import reactor.core.scheduler.Schedulers;
 import reactor.util.context.Context;
 
@@ -29,6 +31,9 @@ class ReactiveCall extends AsynchronousCall {
     private static final ReactiveAdapterRegistry ADAPTERS = ReactiveAdapterRegistry.getSharedInstance();
 
     private volatile CompletableFuture<?> putBegun = CompletableFuture.completedFuture(true);
+
+    /** Ends the present subscriptions to a {@code Flux}, see {@link #guarding}. Null before the first one, and after a failure. */
+    private final AtomicReference<Sinks.@Nullable Empty<Object>> lostEnd = new AtomicReference<>();
 
     ReactiveCall(MethodInvocation invocation, CachedMethod.Source source, CallerContext context) {
         super(invocation, source, context);
@@ -96,13 +101,45 @@ class ReactiveCall extends AsynchronousCall {
         var joined = DatabaseWork.HAS_TRANSACTIONS ? ReactiveTransactions.join(this::join) : Mono.empty();
         var written = Mono.defer(() -> Mono.fromFuture(putBegun.thenCompose(begun -> takeWrites()), true))
                 .then(Mono.empty());
-        var cached = bounded(Flux.from(adapter.toPublisher(result)), this, null).doOnEach(signal -> afterPuts());
+        var ofSpring = bounded(Flux.from(adapter.toPublisher(result)), this, null);
+        var cached = (adapter.isMultiValue() ? ofSpring.takeUntilOther(Mono.defer(this::awaitLostEnd)) : ofSpring)
+                .doOnEach(signal -> afterPuts());
         var ended = joined.thenMany(afterRead(mayRefresh() ? refreshing(cached) : cached, declared(adapter)))
                 .onErrorResume(failure -> written.then(Mono.error(original(failure))))
                 .concatWith(written);
         return converted(
                 mayVerify() ? verified(ended, declared(adapter).isMultiValue()) : ended,
                 getMethod().getReturnType().isInstance(result) ? adapter : declared(adapter));
+    }
+
+    private Mono<Object> awaitLostEnd() {
+        return Objects.requireNonNull(lostEnd.updateAndGet(known -> known != null ? known : Sinks.empty()))
+                .asMono();
+    }
+
+    /**
+     * Passes a signal to Spring's operators. Spring evaluates the expressions for a {@code Flux} in a subscriber of its own. If they throw, the
+     * caller's subscriber gets no last signal, so this method gives it the exception.
+     */
+    private void guarding(Runnable signal) {
+        try {
+            within(this, signal);
+        } catch (RuntimeException e) {
+            var waiting = lostEnd.getAndSet(null);
+            if (waiting == null
+                    || waiting.currentSubscriberCount() == 0
+                    || waiting.tryEmitError(e).isFailure()) {
+                throw e;
+            }
+        }
+    }
+
+    private static void pass(@Nullable ReactiveCall call, Runnable signal) {
+        if (call == null) {
+            within(null, signal);
+        } else {
+            call.guarding(signal);
+        }
     }
 
     private Flux<Object> refreshing(Flux<Object> cached) {
@@ -172,7 +209,7 @@ class ReactiveCall extends AsynchronousCall {
         return adapter.fromPublisher(adapter.isMultiValue() ? source : source.singleOrEmpty());
     }
 
-    private static Flux<Object> bounded(Flux<Object> source, @Nullable MethodCall above, @Nullable MethodCall below) {
+    private static Flux<Object> bounded(Flux<Object> source, @Nullable ReactiveCall above, @Nullable ReactiveCall below) {
         return new Flux<>() {
             @Override
             public void subscribe(CoreSubscriber<? super Object> subscriber) {
@@ -187,8 +224,8 @@ class ReactiveCall extends AsynchronousCall {
      */
     private record Boundary(
             CoreSubscriber<? super Object> next,
-            @Nullable MethodCall above,
-            @Nullable MethodCall below) implements CoreSubscriber<Object> {
+            @Nullable ReactiveCall above,
+            @Nullable ReactiveCall below) implements CoreSubscriber<Object> {
         @Override
         public Context currentContext() {
             return next.currentContext();
@@ -201,7 +238,7 @@ class ReactiveCall extends AsynchronousCall {
 
         @Override
         public void onNext(Object value) {
-            within(below, () -> next.onNext(value));
+            pass(below, () -> next.onNext(value));
         }
 
         @Override
@@ -211,7 +248,7 @@ class ReactiveCall extends AsynchronousCall {
 
         @Override
         public void onComplete() {
-            within(below, next::onComplete);
+            pass(below, next::onComplete);
             if (below != null) {
                 // Spring evicts at the end of a Flux even if the caller has cancelled.
                 below.settleChanges();
@@ -219,10 +256,10 @@ class ReactiveCall extends AsynchronousCall {
         }
     }
 
-    private record Demand(Subscription source, @Nullable MethodCall call) implements Subscription {
+    private record Demand(Subscription source, @Nullable ReactiveCall call) implements Subscription {
         @Override
         public void request(long count) {
-            within(call, () -> source.request(count));
+            pass(call, () -> source.request(count));
         }
 
         @Override
