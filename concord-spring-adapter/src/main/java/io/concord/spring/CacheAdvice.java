@@ -61,6 +61,7 @@ final class CacheAdvice implements MethodInterceptor {
         if (source == null || interceptor == null) {
             source = methods.obtain();
             interceptor = (MethodInterceptor) source.aspect();
+            RepeatedInterception.prevent(interceptor);
             knownSource = source;
             knownInterceptor = interceptor;
         }

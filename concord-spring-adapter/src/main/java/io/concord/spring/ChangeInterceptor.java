@@ -64,7 +64,7 @@ final class ChangeInterceptor extends CacheInterceptor {
 
     @Override
     public @Nullable CacheOperationSource getCacheOperationSource() {
-        return spring.getCacheOperationSource();
+        return RepeatedInterception.annotationsOf(spring);
     }
 
     @Override

@@ -63,8 +63,11 @@ class MethodCall
                 DatabaseSession.Source,
                 FollowedResults.Call,
                 EngineCache.ArgumentCopies {
-    /** An array of one saves a hit two lookups. Its type is the JDK's, so that a pooled thread keeps no class of the application. */
-    private static final ThreadLocal<@Nullable Object[]> CURRENT = ThreadLocal.withInitial(() -> new Object[1]);
+    /**
+     * The current call, and the innermost call whose body is running. An array saves a hit two lookups. Its type is the JDK's, so that a
+     * pooled thread keeps no class of the application.
+     */
+    private static final ThreadLocal<@Nullable Object[]> CURRENT = ThreadLocal.withInitial(() -> new Object[2]);
 
     final CachedMethod.Source source;
     private final MethodInvocation invocation;
@@ -101,6 +104,12 @@ class MethodCall
 
     static @Nullable MethodCall current() {
         return (MethodCall) CURRENT.get()[0];
+    }
+
+    /** Returns the innermost call whose body runs on this thread; null if there is none, or if a call is current. */
+    static @Nullable MethodCall inBody() {
+        var calls = CURRENT.get();
+        return calls[0] == null ? (MethodCall) calls[1] : null;
     }
 
     /** Makes a call current, and returns the one before. */
@@ -252,9 +261,13 @@ class MethodCall
         LoadingThreads.Step<Object, Throwable> plain = missed == null ? rest : () -> missed.load(rest);
         LoadingThreads.Step<Object, Throwable> body = storesResult() ? () -> LoadingThreads.during(plain) : plain;
         var before = enter(null);
+        var calls = CURRENT.get();
+        var around = calls[1];
+        calls[1] = this;
         try {
             return body.run();
         } finally {
+            calls[1] = around;
             enter(before);
         }
     }

@@ -1,6 +1,7 @@
 package io.concord.spring;
 
 import java.lang.StackWalker.StackFrame;
+import java.lang.reflect.Proxy;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.Set;
@@ -55,7 +56,8 @@ final class UnwrappedAdvice {
                     () -> "cache '" + cache
                             + "': Concord cannot wrap Spring's cache advice, so the promise about old values is"
                             + " weaker: a slow load can undo an eviction, and an asynchronous method can lose the context of its"
-                            + " thread. Use proxies instead of AspectJ, and the starter or a ConcordCachePostProcessor bean");
+                            + " thread. Use proxies instead of AspectJ, and the starter or a ConcordCachePostProcessor bean."
+                            + " Make each proxy and each client of OpenFeign a bean");
         }
     }
 
@@ -99,8 +101,10 @@ final class UnwrappedAdvice {
     private static boolean isInLoadingMethod(Iterator<StackFrame> frames) {
         while (frames.hasNext()) {
             var frame = frames.next();
-            if (SpringProxy.class.isAssignableFrom(frame.getDeclaringClass())) {
-                return LOADING.get(frame.getDeclaringClass()).contains(frame.getMethodName());
+            var type = frame.getDeclaringClass();
+            // A client of OpenFeign is a proxy of the JDK that calls the interceptor itself.
+            if (SpringProxy.class.isAssignableFrom(type) || Proxy.isProxyClass(type)) {
+                return LOADING.get(type).contains(frame.getMethodName());
             }
         }
         return false;
