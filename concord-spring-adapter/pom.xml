@@ -69,6 +69,19 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- Only the classes of ACLs, which local values do not keep. -->
+    <dependency>
+      <groupId>org.springframework.security</groupId>
+      <artifactId>spring-security-acl</artifactId>
+      <version>${spring-security.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <dependency>
       <groupId>io.concord</groupId>
       <artifactId>concord-embedded</artifactId>

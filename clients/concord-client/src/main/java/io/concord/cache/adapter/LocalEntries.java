@@ -69,6 +69,9 @@ public interface LocalEntries {
 
     void warnOfCounter();
 
+    /** Logs once that the cache keeps no ACL of Spring Security. */
+    void warnOfAcl();
+
     /** Returns the advice that ends each warning about state in a local cache. */
     String remedyForState();
 }

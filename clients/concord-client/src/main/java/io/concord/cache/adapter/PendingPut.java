@@ -1,5 +1,6 @@
 package io.concord.cache.adapter;
 
+import io.concord.cache.backend.AccessLists;
 import io.concord.cache.backend.Stages;
 import io.concord.jcache.api.CallContext;
 import io.concord.jcache.api.DataAge;
@@ -9,6 +10,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -175,13 +177,17 @@ public final class PendingPut {
         return kind == Kind.LOAD;
     }
 
-    /** Stores the value through a view of the cache. */
+    /** Stores the value through a view of the cache. With local values, a direct put keeps no {@linkplain AccessLists ACL}. */
     public CompletionStage<?> start(EngineCache cache, Object key, Object value) {
+        var entries = origin.entries();
+        if (entries != null && AccessLists.isAcl(value) && cache.isLocal()) {
+            entries.warnOfAcl();
+            return evictInstead(cache, key);
+        }
         if (isLoad()) {
             return cache.fill(key, value, stampIn(cache));
         }
         var view = origin.isDirect() ? cache.forDirectPuts() : cache;
-        var entries = origin.entries();
         var transaction = kind == Kind.OF_READER ? null : origin.call().transaction();
         if (transaction != null && transaction.defers() && !transaction.isEnding()) {
             if (followsMiss() && entries != null) {
@@ -192,6 +198,14 @@ public final class PendingPut {
         var started = entries == null ? change(view, key, value) : entries.replace(key, () -> change(view, key, value));
         started.whenComplete((done, failure) -> afterEnd.run());
         return started;
+    }
+
+    /** A cached method, or an instance of an older release, can have a value that this put must replace. */
+    private CompletionStage<?> evictInstead(EngineCache view, Object key) {
+        if (isLoad()) {
+            return Stages.DONE;
+        }
+        return kind == Kind.OF_READER ? writeAsReader(view, reader -> reader.evict(key)) : view.evict(key);
     }
 
     /** Like {@link #start}, for the put {@linkplain #ofMethod of a method} that has no annotation for puts. */
@@ -218,14 +232,17 @@ public final class PendingPut {
         return Objects.requireNonNull(stamp).applyAsLong(view);
     }
 
+    /** Ignores an outage, after which the engine resends the write as an eviction. */
+    private CompletionStage<?> writeAsReader(EngineCache view, Function<EngineCache, CompletionStage<?>> write) {
+        return write.apply(view.in(new CallContext.Fixed(origin.call(), null)))
+                .thenApply(done -> true)
+                .exceptionallyCompose(
+                        failure -> Outage.isTemporary(failure) ? Stages.DONE : CompletableFuture.failedFuture(failure));
+    }
+
     private CompletionStage<?> change(EngineCache view, Object key, Object value) {
         if (kind == Kind.OF_READER) {
-            // The engine resends the put as an eviction.
-            return view.in(new CallContext.Fixed(origin.call(), null))
-                    .fillOrEvict(key, value, stampIn(view))
-                    .thenApply(done -> true)
-                    .exceptionallyCompose(failure ->
-                            Outage.isTemporary(failure) ? Stages.DONE : CompletableFuture.failedFuture(failure));
+            return writeAsReader(view, reader -> reader.fillOrEvict(key, value, stampIn(view)));
         }
         if (followsMiss()) {
             return view.fillOrEvict(key, value, stampIn(view));

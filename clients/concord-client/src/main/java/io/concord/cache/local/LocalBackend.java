@@ -2,6 +2,7 @@ package io.concord.cache.local;
 
 import static io.concord.core.operation.Invalidated.Slot.NO_DIGEST;
 
+import io.concord.cache.backend.AccessLists;
 import io.concord.cache.backend.Backend;
 import io.concord.cache.backend.Backend.Put;
 import io.concord.cache.backend.Caller;
@@ -188,7 +189,8 @@ public final class LocalBackend implements Backend, NoticeSource {
     LocalKeys.Named named(Object key) {
         cluster.requireOpen();
         var named = keys.name(cluster.stored(Objects.requireNonNull(key, "key")));
-        if (!named.isExact() && ambiguousClasses.add(key.getClass())) {
+        // An exact key does not help a cache of ACLs, which gets its own warning.
+        if (!named.isExact() && ambiguousClasses.add(key.getClass()) && !AccessLists.isObjectIdentity(key)) {
             warnOfAmbiguity(key.getClass(), named);
         }
         versions.keysOf(named);

@@ -151,6 +151,11 @@ public record MapAccess(LocalBackend entries) implements LocalEntries {
     }
 
     @Override
+    public void warnOfAcl() {
+        entries.stateWatch.warnOfAcl();
+    }
+
+    @Override
     public String remedyForState() {
         return entries.stateWatch.remedy();
     }

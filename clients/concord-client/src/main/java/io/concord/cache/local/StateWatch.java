@@ -66,10 +66,21 @@ public record StateWatch(LocalBackend entries) {
 
     /** Returns the advice that ends each warning about state. */
     String remedy() {
+        return "If the cache holds state, such as counters, locks or one-time codes, set " + sharedPreset();
+    }
+
+    private String sharedPreset() {
         var name = entries.name();
-        var inBoot = CacheSetup.nameInBoot(name);
-        return "If the cache holds state, such as counters, locks or one-time codes, set concord.cache.caches" + inBoot
+        return "concord.cache.caches" + CacheSetup.nameInBoot(name)
                 + ".preset=shared, or without Spring Boot concord.client.caches." + name + ".preset=shared";
+    }
+
+    void warnOfAcl() {
+        entries.cache.warnOnce(
+                "has local values, so it keeps no ACL of Spring Security",
+                "Spring Security evicts only the ACLs that its own instance has, so the other instances would grant"
+                        + " revoked permissions. To cache ACLs, set " + sharedPreset()
+                        + ", and allow their classes with concord.client.serial-filter=org.springframework.security.acls.**");
     }
 
     void warn(StateSigns.Sign sign) {
