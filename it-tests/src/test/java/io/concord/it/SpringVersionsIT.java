@@ -47,6 +47,15 @@ class SpringVersionsIT {
     }
 
     @ParameterizedTest
+    @MethodSource("versions_of_the_manual")
+    void openfeign_and_acls_get_no_stale_value(String boot, String cloud, @TempDir Path directory) throws Exception {
+        var project = OutsideProject.copy(PROJECTS.resolve("libraries"), MODULES, directory);
+
+        assertThat(project.build("-Dboot=" + boot, "-Dcloud=" + cloud, "test"))
+                .contains("Running shop.FeignTest", "Running shop.AclTest");
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"2.7.18", "3.4.13"})
     void an_older_spring_boot_gets_one_sentence(String boot, @TempDir Path directory) throws Exception {
         var project = OutsideProject.copy(PROJECTS.resolve("old"), MODULES, directory);
