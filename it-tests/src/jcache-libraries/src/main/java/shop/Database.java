@@ -1,6 +1,7 @@
 package shop;
 
 import java.io.IOException;
+import java.io.Serializable;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,8 +16,8 @@ public final class Database {
     static final CompletableFuture<String> PAUSED = new CompletableFuture<>();
     static final CompletableFuture<Void> RESUMED = new CompletableFuture<>();
 
-    /** A value of the application, which is not serializable. */
-    record Row(String text) {}
+    /** A value of the application. Only the settings for shared values allow its serialization. */
+    record Row(String text) implements Serializable {}
 
     public static String load() {
         try {

@@ -141,6 +141,7 @@ class JCacheLibrariesIT {
                 1,
                 List.of(
                         "-Ddatabase=" + database,
+                        "-Djavax.cache.spi.CachingProvider=io.concord.jcache.ConcordCachingProvider",
                         "-Dconcord.client.timeout-millis=" + Clusters.REQUEST_TIMEOUT_MILLIS));
         var environment = Map.of("CONCORD_ENDPOINTS", store.endpoint(), "CONCORD_TOKEN", store.token());
         first = OtherJvm.start(command, environment);
