@@ -13,6 +13,7 @@ import io.concord.cache.near.Borrower;
 import io.concord.cache.near.NearCache;
 import io.concord.cache.setup.CacheSources;
 import io.concord.cache.setup.SetupResolver;
+import io.concord.cache.setup.StaleLibraries;
 import io.concord.cache.statistics.Reporter;
 import io.concord.core.model.EntryName;
 import io.concord.core.model.Key;
@@ -269,6 +270,10 @@ final class ConcordCacheManager implements EngineManager, ConcordCaches, Embedde
             untyped.add(cache);
         }
         hibernate.warnIfUnprotected();
+        StaleLibraries.check(
+                cache.open().settings(),
+                definitions.isDeclared(sources.name()),
+                cache instanceof LocalJCache<?, ?> || cache.open().wiring().putsCanBeLoads());
         caches.put(sources.name(), cache);
         reporter.ifPresent(cache::reportTo);
         return cache;

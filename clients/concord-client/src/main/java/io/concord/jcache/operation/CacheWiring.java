@@ -52,7 +52,7 @@ public record CacheWiring<K, V>(
     }
 
     /** Returns whether the cache may drop a put that follows a miss. A writer makes each put a change. */
-    boolean putsCanBeLoads() {
+    public boolean putsCanBeLoads() {
         return store().opening().isEvictable() && !writer.isConfigured();
     }
 
