@@ -104,7 +104,9 @@ final class CachedMethod {
     private volatile @Nullable Boolean mayHaveDecorator;
 
     private CachedMethod(Source source, Method method, Class<?> target) {
-        var all = source.aspect() instanceof CacheAspectSupport spring ? RepeatedInterception.annotationsOf(spring) : null;
+        var all = source.aspect() instanceof CacheAspectSupport spring
+                ? RepeatedInterception.annotationsOf(spring)
+                : null;
         var specific = AopUtils.getMostSpecificMethod(method, target);
         this.source = source;
         this.specific = BridgeMethodResolver.findBridgedMethod(specific);

@@ -5,6 +5,7 @@ import io.concord.cache.adapter.EngineCache;
 import io.concord.cache.adapter.EngineManager;
 import io.concord.cache.adapter.FailurePolicy;
 import io.concord.cache.adapter.ReportedStart;
+import io.concord.cache.adapter.StaleLibraries;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CachedResults;
 import io.concord.jcache.api.CallContext;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.ToLongBiFunction;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cache.support.NullValue;
@@ -50,6 +52,8 @@ final class MethodCache extends FailurePolicy implements ObservedWait.Source, Da
     final Set<String> warnedMethods = ConcurrentHashMap.newKeySet();
 
     private final String name;
+
+    private final AtomicBoolean hasHadDirectPut = new AtomicBoolean();
 
     private final List<MethodCache> alone = List.of(this);
 
@@ -88,6 +92,12 @@ final class MethodCache extends FailurePolicy implements ObservedWait.Source, Da
                 && (stored.localState().isEmpty()
                         || settings.asAppliedBy(entries).eviction().maxBytes().orElse(0L) == 0)) {
             LOG.log(Level.WARNING, "the weigher of cache '" + name + "' needs values=local and a max-size");
+        }
+    }
+
+    void noteDirectPut() {
+        if (hasSharedPreset && !hasHadDirectPut.getAndSet(true)) {
+            StaleLibraries.checkSharedPut(name);
         }
     }
 

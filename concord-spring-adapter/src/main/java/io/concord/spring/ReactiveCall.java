@@ -209,7 +209,8 @@ class ReactiveCall extends AsynchronousCall {
         return adapter.fromPublisher(adapter.isMultiValue() ? source : source.singleOrEmpty());
     }
 
-    private static Flux<Object> bounded(Flux<Object> source, @Nullable ReactiveCall above, @Nullable ReactiveCall below) {
+    private static Flux<Object> bounded(
+            Flux<Object> source, @Nullable ReactiveCall above, @Nullable ReactiveCall below) {
         return new Flux<>() {
             @Override
             public void subscribe(CoreSubscriber<? super Object> subscriber) {

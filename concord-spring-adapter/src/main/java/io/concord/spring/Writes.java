@@ -139,6 +139,7 @@ record Writes(
 
     /** Without a proxy, the puts of annotations come here, too. A rollback must still remove them. */
     private PendingPut direct(Object key, boolean delayed) {
+        cache.noteDirectPut();
         var put = calls.beginPut(key);
         if (put.isLoad() || (put.mayBeLoadOfMethod(cache.results) && UnwrappedAdvice.isLoad())) {
             return put.asLoad();

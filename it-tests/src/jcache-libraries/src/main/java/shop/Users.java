@@ -20,7 +20,7 @@ final class Users implements Library {
         provider.setUserCache(cache);
         logins = new ProviderManager(provider);
         // Otherwise a login erases the password in the cached object, and the next login loads the user again.
-        logins.setEraseCredentialsAfterAuthentication(Boolean.getBoolean("erase"));
+        logins.setEraseCredentialsAfterAuthentication(false);
     }
 
     @Override

@@ -9,6 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -16,17 +18,25 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs released libraries that call JCache in two JVMs. Their application gets only Concord's jar and a file of settings. */
+/** Runs released libraries that call JCache or Spring's Cache in two JVMs. Their application gets only Concord's jars and a file of settings. */
 @Tag("long")
 @BesideSharedCluster
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 // Justification: each test starts the store and the instances itself, because its argument chooses their settings.
 @SuppressWarnings("NullAway.Init")
 class JCacheLibrariesIT {
-    static final List<String> LIBRARIES = List.of("shiro", "resilience4j", "cayenne", "dubbo");
+    static final List<String> LIBRARIES =
+            List.of("shiro", "resilience4j", "cayenne", "dubbo", "camel", "mybatis", "users");
+
+    private static final String CONCORD = "io.concord.jcache.ConcordCachingProvider";
+    private static final String CAFFEINE = "com.github.benmanes.caffeine.jcache.spi.CaffeineCachingProvider";
+
+    /** Matches the line that a warning about a library recommends, in its form without Spring Boot. */
+    private static final Pattern ADVICE = Pattern.compile("can return stale values: .*?(concord\\.client\\.[^,; ]+)");
 
     private Path project;
     private Path database;
@@ -60,6 +70,68 @@ class JCacheLibrariesIT {
 
         change(second, "admin");
         assertBothRead("admin", 3);
+        assertThat(first.execute("warnings")).doesNotContainPattern(ADVICE);
+    }
+
+    @ParameterizedTest
+    @FieldSource("LIBRARIES")
+    @ValueSource(strings = "gateway")
+    void caffeine_loads_as_often_but_leaves_the_other_instance_stale(String library) throws IOException {
+        start(library, "none", "javax.cache.spi.CachingProvider=" + CAFFEINE);
+        assertBothRead("admin", 1);
+
+        change(first, "guest");
+
+        assertThat(List.of(first.execute("read"), second.execute("read"))).containsExactly("guest", "admin");
+    }
+
+    @ParameterizedTest
+    @FieldSource("LIBRARIES")
+    @ValueSource(strings = "gateway")
+    void with_shared_values_one_instance_loads_for_both(String library) throws IOException {
+        start(library, "preset-shared");
+        assertThat(List.of(first.execute("read"), second.execute("read"))).containsOnly("admin");
+
+        change(second, "guest");
+
+        assertThat(List.of(first.execute("read"), second.execute("read"))).containsOnly("guest");
+        assertThat(List.of(first.execute("loads"), second.execute("loads"))).containsExactly("2", "0");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "shiro, local",
+        "shiro, shared",
+        "camel, local",
+        "camel, shared",
+        "mybatis, local",
+        "mybatis, shared",
+        "cayenne, local",
+        "cayenne, shared",
+        "dubbo, shared",
+        "users, shared"
+    })
+    void a_preset_that_leaves_a_stale_value_gets_a_warning_whose_advice_works(String library, String preset)
+            throws IOException {
+        start(library, "preset-" + preset);
+        assertThat(readsAfterSlowLoad()).contains("admin");
+        var advice = ADVICE.matcher(first.execute("warnings"));
+        assertThat(advice.find()).as("has warned").isTrue();
+        stop();
+
+        start(library, "preset-" + preset, advice.group(1));
+
+        assertThat(readsAfterSlowLoad()).containsOnly("guest");
+        assertThat(first.execute("warnings")).doesNotContainPattern(ADVICE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"resilience4j, local", "resilience4j, shared", "dubbo, local"})
+    void a_preset_that_is_enough_gets_no_warning(String library, String preset) throws IOException {
+        start(library, "preset-" + preset);
+
+        assertThat(readsAfterSlowLoad()).containsOnly("guest");
+        assertThat(first.execute("warnings")).doesNotContainPattern(ADVICE);
     }
 
     @ParameterizedTest
@@ -78,12 +150,8 @@ class JCacheLibrariesIT {
     @ValueSource(strings = "shiro-shared")
     void a_slow_load_keeps_no_revoked_role(String library) throws IOException {
         start(library);
-        assertThat(first.execute("begin-slow-read")).isEqualTo("admin");
 
-        change(second, "guest");
-        first.execute("end-slow-read");
-
-        assertThat(List.of(first.execute("read"), second.execute("read"))).containsOnly("guest");
+        assertThat(readsAfterSlowLoad()).containsOnly("guest");
     }
 
     /** Shiro reads the key again just before its put, and then finds the value of the other thread. */
@@ -114,6 +182,14 @@ class JCacheLibrariesIT {
         assertThat(first.execute("user " + session)).isEqualTo("null");
     }
 
+    /** The second instance changes the row while the first one loads it. */
+    private List<String> readsAfterSlowLoad() throws IOException {
+        assertThat(first.execute("begin-slow-read")).isEqualTo("admin");
+        change(second, "guest");
+        first.execute("end-slow-read");
+        return List.of(first.execute("read"), second.execute("read"));
+    }
+
     private void assertBothRead(String row, int loadsOfEach) throws IOException {
         for (var instance : List.of(first, second, first, second)) {
             assertThat(instance.execute("read")).isEqualTo(row);
@@ -128,20 +204,28 @@ class JCacheLibrariesIT {
 
     /** Takes the folder of the settings, whose name begins with the library. */
     private void start(String settings) throws IOException {
+        start(settings.replaceFirst("-.*", ""), settings);
+    }
+
+    /** @param properties further system properties, as {@code name=value} */
+    private void start(String library, String settings, String... properties) throws IOException {
         Files.writeString(database, "admin");
         store = EmbeddedConcord.start();
         var classPath = String.join(
                 File.pathSeparator,
                 System.getProperty("client.jar"),
+                Clusters.projectHome() + "/concord-spring-adapter/target/classes",
                 project + "/settings/" + settings,
                 project + "/target/classes",
                 project + "/target/dependency/*");
-        var command = OtherJvm.command(classPath, "shop.Shop", settings.replaceFirst("-.*", ""));
+        var command = OtherJvm.command(classPath, "shop.Shop", library);
+        // These options follow the next ones, and so override them.
+        command.addAll(1, Stream.of(properties).map(property -> "-D" + property).toList());
         command.addAll(
                 1,
                 List.of(
                         "-Ddatabase=" + database,
-                        "-Djavax.cache.spi.CachingProvider=io.concord.jcache.ConcordCachingProvider",
+                        "-Djavax.cache.spi.CachingProvider=" + CONCORD,
                         "-Dconcord.client.timeout-millis=" + Clusters.REQUEST_TIMEOUT_MILLIS));
         var environment = Map.of("CONCORD_ENDPOINTS", store.endpoint(), "CONCORD_TOKEN", store.token());
         first = OtherJvm.start(command, environment);

@@ -6,6 +6,7 @@ import io.concord.cache.adapter.DirectCache;
 import io.concord.cache.adapter.EngineManager;
 import io.concord.cache.adapter.FailurePolicy.Options;
 import io.concord.cache.adapter.PlainDirectCache;
+import io.concord.cache.adapter.StaleLibraries;
 import io.concord.cache.backend.CallerThread;
 import io.concord.cache.cluster.BulkRemovals;
 import io.concord.cache.local.LocalConnection;
@@ -13,7 +14,6 @@ import io.concord.cache.near.Borrower;
 import io.concord.cache.near.NearCache;
 import io.concord.cache.setup.CacheSources;
 import io.concord.cache.setup.SetupResolver;
-import io.concord.cache.setup.StaleLibraries;
 import io.concord.cache.statistics.Reporter;
 import io.concord.core.model.EntryName;
 import io.concord.core.model.Key;
@@ -270,10 +270,11 @@ final class ConcordCacheManager implements EngineManager, ConcordCaches, Embedde
             untyped.add(cache);
         }
         hibernate.warnIfUnprotected();
-        StaleLibraries.check(
-                cache.open().settings(),
+        StaleLibraries.checkOpening(
+                sources.name(),
                 definitions.isDeclared(sources.name()),
-                cache instanceof LocalJCache<?, ?> || cache.open().wiring().putsCanBeLoads());
+                cache instanceof LocalJCache<?, ?> || cache.open().wiring().putsCanBeLoads(),
+                cache.open().settings().isLocal());
         caches.put(sources.name(), cache);
         reporter.ifPresent(cache::reportTo);
         return cache;

@@ -392,7 +392,7 @@ public final class SetupResolver {
         return new SetupText(isLocal ? local : shared).forOperators(modes);
     }
 
-    String key(CacheSetting<?> setting) {
+    private String key(CacheSetting<?> setting) {
         return "concord.client.caches." + name + "." + setting;
     }
 
