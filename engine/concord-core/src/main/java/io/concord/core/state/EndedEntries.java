@@ -7,10 +7,10 @@ import io.concord.core.model.Namespace;
 import io.concord.core.operation.DataOperation;
 import io.concord.core.operation.Operation;
 import io.concord.core.operation.Transaction;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * Finds the entries that a write could see, although their own time to live has ended since the last tick. It takes all such entries
@@ -20,7 +20,7 @@ import java.util.TreeMap;
 final class EndedEntries {
     private final State state;
     private final long timeMillis;
-    private final Set<Namespace> visited = new HashSet<>();
+    private final Set<Namespace> visited = new TreeSet<>();
     private final Map<EntryName, Entry> ended = new TreeMap<>();
 
     private EndedEntries(State state, long timeMillis) {
