@@ -61,7 +61,8 @@ final class CacheAdvice implements MethodInterceptor {
         if (source == null || interceptor == null) {
             source = methods.obtain();
             interceptor = (MethodInterceptor) source.aspect();
-            RepeatedInterception.prevent(interceptor);
+            var aspect = source.aspect();
+            RepeatedInterception.prevent(aspect, method -> MethodCall.isRepeated(aspect, method));
             knownSource = source;
             knownInterceptor = interceptor;
         }

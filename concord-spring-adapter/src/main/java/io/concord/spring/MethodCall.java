@@ -12,6 +12,7 @@ import io.concord.spring.internal.transaction.DatabaseWork;
 import io.concord.spring.internal.transaction.ObservedWait;
 import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Objects;
@@ -106,10 +107,18 @@ class MethodCall
         return (MethodCall) CURRENT.get()[0];
     }
 
-    /** Returns the innermost call whose body runs on this thread; null if there is none, or if a call is current. */
-    static @Nullable MethodCall inBody() {
+    /**
+     * Returns whether Spring's interceptor runs again for the method whose body runs on this thread. Spring does not show the arguments here,
+     * and a class of the application could call a client's method with another key. So a method that puts or evicts counts only if its bean is
+     * a proxy of the JDK. A skipped load is always safe.
+     */
+    static boolean isRepeated(Object interceptor, Method method) {
         var calls = CURRENT.get();
-        return calls[0] == null ? (MethodCall) calls[1] : null;
+        return calls[0] == null
+                && calls[1] instanceof MethodCall around
+                && around.source.aspect().equals(interceptor)
+                && around.getMethod().equals(method)
+                && (around.method().onlyLoads || around.getThis() instanceof Proxy);
     }
 
     /** Makes a call current, and returns the one before. */

@@ -1,8 +1,8 @@
 package io.concord.spring;
 
 import java.lang.reflect.Method;
-import java.lang.reflect.Proxy;
 import java.util.Collection;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cache.interceptor.CacheAspectSupport;
 import org.springframework.cache.interceptor.CacheOperation;
@@ -10,18 +10,15 @@ import org.springframework.cache.interceptor.CacheOperationSource;
 
 /**
  * Hides a method's annotations from Spring's interceptor if it runs a second time for one call, as it does inside a client of OpenFeign. That
- * run has no {@link MethodCall}, so its put would count as a change, and its hit would defeat a refresh.
- *
- * <p>Spring does not show the arguments here. So a method that puts or evicts is skipped only if its bean is a proxy of the JDK. A class of the
- * application could call the same method of a client with another key. A skipped load is always safe.
+ * run is outside of Concord's advice, so its put would count as a change, and its hit would defeat a refresh.
  */
-record RepeatedInterception(CacheAspectSupport spring, CacheOperationSource annotations)
+record RepeatedInterception(CacheOperationSource annotations, Predicate<Method> isRepeated)
         implements CacheOperationSource {
-    static synchronized void prevent(Object interceptor) {
+    static synchronized void prevent(Object interceptor, Predicate<Method> isRepeated) {
         if (interceptor instanceof CacheAspectSupport spring) {
             var annotations = annotationsOf(spring);
             if (annotations != null) {
-                spring.setCacheOperationSource(new RepeatedInterception(spring, annotations));
+                spring.setCacheOperationSource(new RepeatedInterception(annotations, isRepeated));
             }
         }
     }
@@ -45,14 +42,6 @@ record RepeatedInterception(CacheAspectSupport spring, CacheOperationSource anno
 
     @Override
     public @Nullable Collection<CacheOperation> getCacheOperations(Method method, @Nullable Class<?> type) {
-        return isRepeated(method) ? null : annotations.getCacheOperations(method, type);
-    }
-
-    private boolean isRepeated(Method method) {
-        var around = MethodCall.inBody();
-        return around != null
-                && around.source.aspect().equals(spring)
-                && around.getMethod().equals(method)
-                && (around.method().onlyLoads || around.getThis() instanceof Proxy);
+        return isRepeated.test(method) ? null : annotations.getCacheOperations(method, type);
     }
 }

@@ -171,14 +171,24 @@ class ThrowingExpressionsTest {
                 .isEqualTo(outcomes(shopOf(spring), body -> body));
     }
 
+    /** Spring's own cache never ends this {@code Flux}. */
     @ParameterizedTest
     @EnumSource(Values.class)
-    void a_slow_subscriber_gets_all_elements_before_the_error(Values values) {
+    void an_empty_flux_ends_with_the_error(Values values) {
+        assertThat(signals(start(values).readFlux(Flux.empty()))).containsExactly(ERROR);
+    }
+
+    /** After an asynchronous miss, as with Redis, Spring's {@code flatMap} lets any error overtake the elements that it has buffered. */
+    @ParameterizedTest
+    @EnumSource(Values.class)
+    void a_slow_subscriber_gets_the_error(Values values) {
         var shop = start(values);
 
         var slow = shop.readFlux(Flux.just("tea", "milk", "rum")).publishOn(Schedulers.parallel(), 1);
 
-        assertThat(signals(slow)).containsExactly("tea", "milk", "rum", ERROR);
+        assertThat(signals(slow))
+                .endsWith(ERROR)
+                .startsWith(values == Values.LOCAL ? new Object[] {"tea", "milk", "rum"} : new Object[] {"tea"});
     }
 
     @ParameterizedTest
@@ -206,7 +216,6 @@ class ThrowingExpressionsTest {
     private static Map<String, List<Object>> outcomes(Shop shop, UnaryOperator<Flux<Object>> scheduling) {
         var calls = new TreeMap<String, Function<Flux<Object>, Flux<Object>>>();
         calls.put("readFlux", shop::readFlux);
-        calls.put("readEmptyFlux", body -> shop.readFlux(body.filter(element -> false)));
         calls.put("readFluxOnce", shop::readFluxOnce);
         calls.put("putFlux", shop::putFlux);
         calls.put("evictFlux", shop::evictFlux);
