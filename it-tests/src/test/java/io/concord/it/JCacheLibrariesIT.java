@@ -134,6 +134,18 @@ class JCacheLibrariesIT {
         assertThat(first.execute("warnings")).doesNotContainPattern(ADVICE);
     }
 
+    /** Each response has the time of its load, so two of them are never equal. */
+    @Test
+    void gateways_with_local_values_evict_each_other() throws IOException {
+        start("gateway", "preset-local");
+
+        for (int round = 0; round < 3; round++) {
+            assertThat(List.of(first.execute("read"), second.execute("read"))).containsOnly("admin");
+        }
+
+        assertThat(first.execute("loads")).asInt().isGreaterThan(1);
+    }
+
     @ParameterizedTest
     @FieldSource("LIBRARIES")
     void an_instance_that_has_never_read_evicts_in_the_other(String library) throws IOException {
