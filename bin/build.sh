@@ -110,6 +110,18 @@ build_with_console() {
     [ ! -f "$without_console" ] || rm "$without_console"
 }
 
+build_server() {
+    if ! has_everything; then
+        printf '%s\n' "Building Concord: the first time this downloads about 450 MB and takes a few minutes ..." >&2
+    elif is_outdated "$jar" || is_outdated "$war"; then
+        printf '%s\n' "Building Concord again, because its sources have changed ..." >&2
+    else
+        return 0
+    fi
+    build_with_console liberty-config,clients/concord-cli
+    has_everything || fail_incomplete "$jar or the server in $wlp"
+}
+
 # Builds the parts that a command with these arguments needs, if they are missing. A start also replaces an outdated build. Other
 # commands only warn of it, because running nodes use its files.
 build_for() {
@@ -118,20 +130,13 @@ build_for() {
     # This file exists while the embedded server of the command line lacks the console.
     without_console=${jar%/*}/without-console
     if [ "${1:-}" = demo ]; then
+        case " $* " in *' --cluster '* | *' --cluster=true '*) build_server ;; esac
         build_demo
         return
     fi
     read_start "$@"
     if [ "$starts" = liberty ]; then
-        if ! has_everything; then
-            printf '%s\n' "Building Concord: the first time this downloads about 450 MB and takes a few minutes ..." >&2
-        elif is_outdated "$jar" || is_outdated "$war"; then
-            printf '%s\n' "Building Concord again, because its sources have changed ..." >&2
-        else
-            return 0
-        fi
-        build_with_console liberty-config,clients/concord-cli
-        has_everything || fail_incomplete "$jar or the server in $wlp"
+        build_server
         return
     elif ! has_command_line; then
         printf '%s\n' "Building Concord without Open Liberty: the first time this takes a minute or two ..." >&2

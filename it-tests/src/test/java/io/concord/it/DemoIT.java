@@ -24,11 +24,29 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs {@code bin/concord demo} in a new clone of the last commit, without Node.js. The terminal is {@code script} of util-linux. */
+/** Runs {@code bin/concord demo} in new clones of the last commit. Only {@code --cluster} gets Node.js. The terminal is {@code script} of util-linux. */
 @Tag("long")
 @BesideSharedCluster
 class DemoIT {
     private static final Duration PATIENCE = Duration.ofMinutes(4);
+
+    private static final List<String> STEPS_OF_CACHE = List.of(
+            "With Concord",
+            "B GET /prices/7 7.99 miss",
+            "B GET /prices/7 7.99 hit",
+            "A PUT /prices/7?amount=8.49",
+            "B GET /prices/7 8.49 miss",
+            "With Caffeine",
+            "D GET /prices/7 7.99 miss",
+            "D GET /prices/7 7.99 hit",
+            "C PUT /prices/7?amount=8.49",
+            "D GET /prices/7 7.99 hit",
+            "STALE");
+    private static final List<String> STEPS_OF_STORE = List.of(
+            "A PUT /orders/1?item=coffee",
+            "B GET /orders/1 coffee",
+            "HTTP GET /v1/namespaces/orders/kv/1 coffee",
+            "HTTP GET /v1/namespaces/orders/kv/1 401");
 
     @TempDir
     static Path directory;
@@ -52,20 +70,39 @@ class DemoIT {
 
     @Test
     void concord_returns_the_new_price_and_caffeine_the_stale_one() {
-        assertThat(firstRun.replaceAll(" +", " "))
-                .containsSubsequence(
-                        "With Concord",
-                        "B GET /prices/7 7.99 miss",
-                        "B GET /prices/7 7.99 hit",
-                        "A PUT /prices/7?amount=8.49",
-                        "B GET /prices/7 8.49 miss",
-                        "With Caffeine",
-                        "D GET /prices/7 7.99 miss",
-                        "D GET /prices/7 7.99 hit",
-                        "C PUT /prices/7?amount=8.49",
-                        "D GET /prices/7 7.99 hit",
-                        "STALE");
+        assertThat(firstRun.replaceAll(" +", " ")).containsSubsequence(STEPS_OF_CACHE);
         assertThat(directory.resolve("a clone/liberty-config/.liberty")).doesNotExist();
+    }
+
+    @Test
+    void one_instance_puts_an_order_that_the_other_and_an_http_client_read() {
+        assertThat(firstRun.replaceAll(" +", " ")).containsSubsequence(STEPS_OF_STORE);
+    }
+
+    @Test
+    @Timeout(value = 30, unit = TimeUnit.MINUTES)
+    void a_cluster_loses_its_leader_but_no_write_and_ends_with_the_demo() throws Exception {
+        finish(start("git", "clone", "-q", Clusters.projectHome().toString(), "a clone with Node"));
+        String[] command = {"env", "PATH=" + System.getenv("PATH"), "a clone with Node/bin/concord", "demo", "--cluster"
+        };
+
+        var printed = finish(start(command));
+
+        System.out.println(printed);
+        assertThat(printed.replaceAll(" +", " "))
+                .containsSubsequence(STEPS_OF_CACHE)
+                .containsSubsequence(STEPS_OF_STORE)
+                .containsPattern(
+                        "(?s)Killing the leader (n\\d) .* (?!\\1)n\\d is the new leader. The writes paused for \\d+ ms")
+                .containsPattern("has all \\d{3,} acknowledged writes");
+        assertThat(processes()).isEmpty();
+
+        for (var signal : List.of("INT", "KILL")) {
+            var demo = start(command);
+            await().atMost(PATIENCE).until(() -> output().contains("With Concord"));
+            finish(start("sh", "-c", "kill -" + signal + " " + demo.pid()));
+            await().atMost(PATIENCE).until(DemoIT::processes, List::isEmpty);
+        }
     }
 
     @Test
@@ -138,10 +175,10 @@ class DemoIT {
         return Files.readString(directory.resolve("output"));
     }
 
-    /** Returns the processes that run a file of this test's clone, even if their parent has died. */
+    /** Returns the processes that run a file of this test's clones, even if their parent has died. */
     private static List<ProcessHandle> processes() {
         return ProcessHandle.allProcesses()
-                .filter(process -> process.info().commandLine().orElse("").contains(directory + "/a clone/"))
+                .filter(process -> process.info().commandLine().orElse("").contains(directory + "/a clone"))
                 .toList();
     }
 

@@ -63,15 +63,27 @@ final class Shop {
 
     /** Returns the body of the answer. */
     String send(String method, String path) throws IOException, InterruptedException {
-        var request = HttpRequest.newBuilder(uri(path))
-                .method(method, HttpRequest.BodyPublishers.noBody())
-                .timeout(TIMEOUT);
-        var answer = http.send(request.build(), HttpResponse.BodyHandlers.ofString());
+        var answer = ask(method, path);
         if (answer.statusCode() != 200) {
             throw CommandFailure.local("instance " + name + " has answered " + method + " " + path + " with status "
                     + answer.statusCode() + "." + endOfLog());
         }
         return answer.body();
+    }
+
+    boolean succeeds(String method, String path) throws InterruptedException {
+        try {
+            return ask(method, path).statusCode() == 200;
+        } catch (IOException noAnswer) {
+            return false;
+        }
+    }
+
+    private HttpResponse<String> ask(String method, String path) throws IOException, InterruptedException {
+        var request = HttpRequest.newBuilder(uri(path))
+                .method(method, HttpRequest.BodyPublishers.noBody())
+                .timeout(TIMEOUT);
+        return http.send(request.build(), HttpResponse.BodyHandlers.ofString());
     }
 
     /** Returns the end of a failure's message, without the frames of stack traces. */

@@ -1,29 +1,29 @@
 package io.concord.cli.demo;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.net.URI;
 import java.net.http.HttpClient;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** Starts the instances of the sample on free loopback ports, and removes their processes and files at the end. Thread-safe. */
 final class Shops implements AutoCloseable {
     private final Path jar;
-    private final Path directory;
+    private final Folder folder;
     private final Map<String, String> variables;
     private final List<Shop> started = new ArrayList<>();
-    private final HttpClient http =
-            HttpClient.newBuilder().proxy(HttpClient.Builder.NO_PROXY).build();
+    private final HttpClient http;
     private boolean isClosed;
 
-    Shops(Path jar, String endpoint, String token) throws IOException {
+    Shops(Path jar, Store store) throws IOException {
         this.jar = jar;
-        this.directory = Files.createTempDirectory("concord-demo-").toAbsolutePath();
-        this.variables = Map.of("CONCORD_ENDPOINTS", endpoint, "CONCORD_TOKEN", token);
+        this.folder = Folder.create();
+        this.http = store.http();
+        var endpoints = store.endpoints().stream().map(URI::toString).collect(Collectors.joining(","));
+        this.variables = Map.of("CONCORD_ENDPOINTS", endpoints, "CONCORD_TOKEN", store.token());
     }
 
     Shop withConcord(String name) throws IOException, InterruptedException {
@@ -40,6 +40,7 @@ final class Shops implements AutoCloseable {
         if (isClosed) {
             throw new InterruptedException();
         }
+        var directory = folder.path();
         var log = directory.resolve(name + ".log");
         var builder = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -76,12 +77,6 @@ final class Shops implements AutoCloseable {
         }
         isClosed = true;
         started.forEach(Shop::stop);
-        try (var files = Files.walk(directory)) {
-            for (var file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        folder.delete();
     }
 }

@@ -14,7 +14,6 @@ import io.concord.cli.dev.layout.ClusterDirectory;
 import io.concord.cli.dev.layout.ClusterLayout;
 import io.concord.cli.dev.layout.ClusterSettings;
 import io.concord.core.format.LocalFiles;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -111,7 +110,7 @@ public final class DevCommand extends TerminalCommand {
         if (embedded) {
             refuseClusterOptions();
         } else {
-            new ServerInstallation(libertyHome()).verify();
+            ServerInstallation.of(home).verify();
         }
         ClusterDirectory directory = directory();
         directory.requireOwn();
@@ -138,10 +137,8 @@ public final class DevCommand extends TerminalCommand {
         return new ClusterDirectory(data == null ? home.resolve(".concord") : data);
     }
 
-    /** Returns the Open Liberty of the release archive, or the one that the build installs in a checkout. */
     private Path libertyHome() {
-        var ofTheArchive = home.resolve("wlp");
-        return Files.isDirectory(ofTheArchive) ? ofTheArchive : home.resolve("liberty-config/.liberty/wlp");
+        return ServerInstallation.of(home).home();
     }
 
     /** Returns the cluster that was created in the data directory. Throws {@link CommandFailure} if there is none. */

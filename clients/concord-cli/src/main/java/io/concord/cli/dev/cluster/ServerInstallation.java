@@ -12,6 +12,13 @@ import java.nio.file.Path;
 public record ServerInstallation(Path home) {
     static final String SERVER_NAME = "concord";
 
+    /** Returns the Open Liberty of a release archive, or the one that the build installs in a checkout. */
+    public static ServerInstallation of(Path project) {
+        var ofTheArchive = project.resolve("wlp");
+        return new ServerInstallation(
+                Files.isDirectory(ofTheArchive) ? ofTheArchive : project.resolve("liberty-config/.liberty/wlp"));
+    }
+
     /** Returns the script that starts a server and is replaced by its process. */
     public Path script() {
         return home.resolve("bin").resolve("server");

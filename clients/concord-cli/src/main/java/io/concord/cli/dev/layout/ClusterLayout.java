@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -22,6 +23,12 @@ import java.util.stream.IntStream;
 public record ClusterLayout(String name, List<NodeLayout> nodes, Path directory, Path libertyHome, boolean embedded) {
     /** Maximum number of nodes. Seven voters survive three failures; more would only make every write slower. */
     public static final int NODES_MAX = 7;
+
+    /** This range lies below the ports that systems give to outgoing connections. */
+    private static final int FREE_PORTS_FROM = 12_000;
+
+    private static final int FREE_PORTS_TO = 19_000;
+    private static final int PORT_TRIES = 100;
 
     /** Copies the nodes, makes the paths absolute, and refuses too many nodes or nodes with the same id or port. */
     public ClusterLayout {
@@ -45,6 +52,19 @@ public record ClusterLayout(String name, List<NodeLayout> nodes, Path directory,
         return IntStream.range(0, count)
                 .mapToObj(i -> new NodeLayout("n" + (i + 1), httpPortBase + i, clusterPortBase + i))
                 .toList();
+    }
+
+    /** Returns nodes on ports that are free now. The choice is random, because a node takes its ports only some seconds later. */
+    public static List<NodeLayout> onFreePorts(int count) {
+        return ThreadLocalRandom.current()
+                .ints(PORT_TRIES, FREE_PORTS_FROM, FREE_PORTS_TO)
+                .mapToObj(base -> consecutive(count, base, base + count))
+                .filter(nodes -> nodes.stream()
+                        .flatMap(node -> node.ports().stream())
+                        .allMatch(use -> PortUse.isFree(use.port())))
+                .findFirst()
+                .orElseThrow(() -> CommandFailure.local("too few ports between " + FREE_PORTS_FROM + " and "
+                        + FREE_PORTS_TO + " are free. Stop the processes that use them"));
     }
 
     /** Returns the node with this id. Throws {@link CommandFailure} with the existing ids if there is none. */
