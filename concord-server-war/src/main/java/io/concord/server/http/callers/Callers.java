@@ -21,8 +21,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Identifies the caller of every request; nothing else does. Each token is verified once, Concord's own tokens here and those of
- * the identity provider by the container. The result is cached until the token expires or its key is removed.
+ * Identifies the caller of every request; nothing else does. Each token is verified once, Concord's own tokens here and all
+ * others by the {@link IdentityProvider}. The result is cached until the token expires or its key is removed.
  * Fails closed: without a verified token or certificate there is no caller, unless authentication is switched off.
  */
 public final class Callers {
