@@ -179,6 +179,27 @@ def preset(name: str, instance: str, traffic: str, cluster: str) -> Picture:
     return picture
 
 
+def parts() -> Picture:
+    """Shows the ways from applications to the members. It is flat, because it shares the README's first screen."""
+    picture = Picture("Applications and members")
+    columns = (78, WIDTH / 2, WIDTH - 78)
+    callers = ("Java\nJCache", "Spring\n@Cacheable", "Any language\nHTTP")
+    top = picture.bottom
+    top += max(picture.box((x, top), 120, text, Tone.GOOD, titled=True) for x, text in zip(columns, callers))
+    for x in columns:
+        picture.arrow((x, top), (x, top + 18))
+    top += 18
+    picture.rectangle((MARGIN, top), (WIDTH - 2 * MARGIN, 62), Tone.PLAIN.fill, Tone.PLAIN.outline, radius=5)
+    picture.text((WIDTH / 2, top + 13), "The store: three members on Open Liberty", bold=True)
+    for x, role in zip(columns, ("follower", "leader", "follower")):
+        picture.box((x, top + 28), 90, role, Tone.CONCORD)
+    for side in (-1, 1):
+        picture.arrow((WIDTH / 2 + side * 45, top + 47), (WIDTH / 2 + side * 97, top + 47))
+        picture.text((WIDTH / 2 + side * 70, top + 36), "Raft")
+    picture.bottom = top + 68
+    return picture
+
+
 def eviction() -> Picture:
     a, cluster, b = range(3)
     time = Timeline("An eviction", "Instance A", "Cluster", "Other instances")
@@ -374,6 +395,7 @@ def pictures() -> Iterator[tuple[str, Picture]]:
     yield "eviction", eviction()
     yield "paused-instance", paused_instance()
     yield "racing-load", racing_load()
+    yield "parts", parts()
     yield "crashed-writer", crashed_writer()
     yield "transaction", transaction()
     yield "outage", outage()

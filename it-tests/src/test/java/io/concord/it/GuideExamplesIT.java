@@ -4,9 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.File;
 import java.io.IOException;
-import java.io.StringWriter;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,17 +11,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
-import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Compiles the Java examples of the README and the guides. The resource {@code guides/Context.java.txt} has the imports, types and
+ * Compiles the Java examples of the guides. The resource {@code guides/Context.java.txt} has the imports, types and
  * variables that an example may use without declaring them.
  */
 class GuideExamplesIT {
     /** These pages need further libraries. Other tests, such as {@link DocumentsTest}, find their examples in compiled code. */
     private static final Set<String> COMPILED_ELSEWHERE = Set.of(
+            "README.md",
             "docs/caches/caffeine.md",
             "docs/caches/quarkus.md",
             "docs/caches/sessions.md",
@@ -51,7 +48,6 @@ class GuideExamplesIT {
 
     /** All other pages use Spring's types. */
     private static final Map<String, Framework> FRAMEWORKS = Map.of(
-            "README.md", JCACHE,
             "docs/caches/jcache.md", JCACHE,
             "docs/shared/shared-jcache.md", JCACHE,
             "docs/caches/cdi.md", CDI,
@@ -71,7 +67,9 @@ class GuideExamplesIT {
         }
 
         assertThat(sources).hasSizeGreaterThan(15);
-        compile(sources);
+        var compiler = new ExampleCompiler(directory);
+        var boot = compiler.librariesOfSample("{spring-boot-[0-9],spring-web-,concord-spring-boot}*");
+        compiler.compile(sources, System.getProperty("java.class.path") + File.pathSeparator + boot);
     }
 
     /** Writes a class that is named after the page, with an inner class for each example. */
@@ -88,31 +86,5 @@ class GuideExamplesIT {
         var name = page.replaceAll("\\W", "_");
         var context = Files.readString(Path.of("src/test/resources/guides/Context.java.txt"));
         return Files.writeString(directory.resolve(name + ".java"), context.formatted(framework.imports(), name, body));
-    }
-
-    private void compile(List<Path> sources) throws IOException {
-        var compiler = ToolProvider.getSystemJavaCompiler();
-        var options = List.of("-proc:none", "-nowarn", "-d", directory.toString(), "-cp", classPath());
-        var errors = new StringWriter();
-        try (var files = compiler.getStandardFileManager(null, null, StandardCharsets.UTF_8)) {
-            var task = compiler.getTask(errors, files, null, options, null, files.getJavaFileObjectsFromPaths(sources));
-
-            assertThat(task.call()).withFailMessage(errors::toString).isTrue();
-        }
-    }
-
-    /** Adds Spring Boot, Spring Web and the starter from the jar of the sample, because this module does not depend on them. */
-    private String classPath() throws IOException {
-        var entries = new ArrayList<>(List.of(System.getProperty("java.class.path")));
-        var jar = Modules.folder("concord-spring-sample").resolve("target/concord-spring-sample.jar");
-        try (var sample = FileSystems.newFileSystem(jar);
-                var libraries = Files.newDirectoryStream(
-                        sample.getPath("BOOT-INF/lib"), "{spring-boot-[0-9],spring-web-,concord-spring-boot}*")) {
-            for (var library : libraries) {
-                var copy = directory.resolve(library.getFileName().toString());
-                entries.add(Files.copy(library, copy).toString());
-            }
-        }
-        return String.join(File.pathSeparator, entries);
     }
 }
