@@ -97,7 +97,7 @@ final class Failover {
     private void verify(URI member) throws IOException, InterruptedException {
         for (int order : acknowledged) {
             var answer = store.get(member, Store.pathOf(order));
-            if (!answer.body().equals(itemOf(order))) {
+            if (!answer.body().equals(Store.stored(itemOf(order)))) {
                 throw CommandFailure.local(
                         "the acknowledged order " + order + " is lost. The answer is " + answer.body());
             }

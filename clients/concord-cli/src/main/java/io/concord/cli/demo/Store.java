@@ -24,7 +24,12 @@ record Store(List<URI> endpoints, String token, HttpClient http) {
 
     /** Returns the path of an entry in the sample's cache of orders. */
     static String pathOf(int order) {
-        return "/v1/namespaces/orders/kv/" + order;
+        return "/v1/namespaces/orders/kv/s:" + order;
+    }
+
+    /** Returns the value that the JCache client stores for a string. */
+    static String stored(String text) {
+        return "s" + text;
     }
 
     HttpResponse<String> get(URI endpoint, String path) throws IOException, InterruptedException {

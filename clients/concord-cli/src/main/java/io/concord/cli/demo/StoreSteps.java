@@ -18,7 +18,12 @@ record StoreSteps(Shop writer, Shop reader, Store store, Terminal terminal) {
 
         var endpoint = store.endpoints().get(0);
         var entry = Store.pathOf(ORDER);
-        expect("HTTP", entry, ITEM, store.get(endpoint, entry).body(), "read from the server, with a token");
+        expect(
+                "HTTP",
+                entry,
+                Store.stored(ITEM),
+                store.get(endpoint, entry).body(),
+                "read with a token; s marks a String");
         int status = store.getWithoutToken(endpoint, entry).statusCode();
         expect("HTTP", entry, "401", Integer.toString(status), "refused without a token");
     }
@@ -32,6 +37,6 @@ record StoreSteps(Shop writer, Shop reader, Store store, Terminal terminal) {
     }
 
     private void print(String caller, String request, String answer, String meaning) {
-        terminal.print("  %-4s  %-30s  %6s  %s".formatted(caller, request, answer, meaning));
+        terminal.print("  %-4s  %-32s  %7s  %s".formatted(caller, request, answer, meaning));
     }
 }
