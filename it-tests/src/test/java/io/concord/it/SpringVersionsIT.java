@@ -50,8 +50,9 @@ class SpringVersionsIT {
     @MethodSource("versions_of_the_manual")
     void openfeign_and_acls_get_no_stale_value(String boot, String cloud, @TempDir Path directory) throws Exception {
         var project = OutsideProject.copy(PROJECTS.resolve("libraries"), MODULES, directory);
+        var acl = boot.startsWith("3.") ? "6.5.5" : "7.1.2";
 
-        assertThat(project.build("-Dboot=" + boot, "-Dcloud=" + cloud, "test"))
+        assertThat(project.build("-Dboot=" + boot, "-Dcloud=" + cloud, "-Dacl=" + acl, "test"))
                 .contains("Running shop.FeignTest", "Running shop.AclTest");
     }
 

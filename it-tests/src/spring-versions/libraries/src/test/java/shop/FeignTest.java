@@ -85,8 +85,10 @@ class FeignTest {
         var two = client(preset, isBean);
         await().until(() -> one.find(0).equals(one.find(0)) && two.find(0).equals(two.find(0)));
 
-        var loaded = List.of(one.find(1), two.find(1));
-        assertThat(List.of(one.find(1), two.find(1))).isEqualTo(loaded);
+        // A shared result is stored in the background, so the other instance may load it, too.
+        int before = requests.get();
+        var loaded = List.of(one.find(1), two.find(1), one.find(1), two.find(1));
+        assertThat(requests.get() - before).isBetween(1, 2);
 
         duringNextRequest.set(() -> two.change(2));
         var slow = one.find(2);
