@@ -46,6 +46,15 @@ final class OperatorShell {
         return this;
     }
 
+    /** Runs all later commands in a container, in the home directory of its root. */
+    OperatorShell inContainer(Podman podman, String container) {
+        machine = builder -> {
+            builder.command().addAll(0, List.of("podman", "exec", "--workdir=/root", container));
+            return podman.machine().enter(builder);
+        };
+        return this;
+    }
+
     /** Returns a shell with the same replacements and variables in another directory. */
     OperatorShell in(Path other) {
         var shell = new OperatorShell(other, programs);

@@ -36,6 +36,11 @@ final class Podman implements AutoCloseable {
 
     /** Starts a machine whose Podman has only {@link #BASE_IMAGE}. */
     Podman(Path directory) throws IOException {
+        this(directory, "");
+    }
+
+    /** @param packages further packages of the base image, separated by commas */
+    Podman(Path directory, String packages) throws IOException {
         machine = new IsolatedMachine(directory);
         storage = directory.resolve("podman-storage");
         var storageSettings = Files.writeString(directory.resolve("storage.conf"), """
@@ -53,17 +58,17 @@ final class Podman implements AutoCloseable {
                 "--change=ENV PATH=/opt/java/bin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin",
                 // Many servers share few processors, and none runs long enough for the optimizing compiler.
                 "--change=ENV JVM_ARGS=-XX:TieredStopAtLevel=1",
-                baseFiles().toString(),
+                baseFiles(packages).toString(),
                 BASE_IMAGE);
     }
 
     /** Returns the files of the base image. The first call in a checkout downloads them. */
-    private static synchronized Path baseFiles() throws IOException {
-        var file = Path.of("target", "base-image-" + Runtime.version().feature() + ".tar")
+    private static synchronized Path baseFiles(String packages) throws IOException {
+        var file = Path.of("target", "base-image-" + Runtime.version().feature() + packages + ".tar")
                 .toAbsolutePath();
         if (!Files.exists(file)) {
             var script = new ProcessBuilder(
-                    FILES.resolve("make-base").toString(), System.getProperty("java.home"), file.toString());
+                    FILES.resolve("make-base").toString(), System.getProperty("java.home"), file.toString(), packages);
             var ended = Shell.Running.start("make-base", script).await(TIMEOUT);
             assertThat(ended.exitCode()).as("%s%s", ended.out(), ended.err()).isZero();
         }
