@@ -9,6 +9,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
 import picocli.CommandLine.IExecutionStrategy;
@@ -64,7 +65,7 @@ record FailureMessages(Terminal terminal)
     public int handleParseException(ParameterException failure, String[] arguments) {
         CommandLine command = failure.getCommandLine();
         terminal.warn(TokenText.hidden(String.valueOf(failure.getMessage())));
-        UnmatchedArgumentException.printSuggestions(failure, terminal.err());
+        suggest(failure);
         if (failure instanceof UnmatchedArgumentException unmatched
                 && unmatched.isUnknownOption()
                 && !command.getCommandSpec().positionalParameters().isEmpty()) {
@@ -75,6 +76,19 @@ record FailureMessages(Terminal terminal)
                         "Try '" + command.getCommandSpec().qualifiedName() + " --help' for its options and arguments.");
         trace(failure);
         return ExitCodes.USAGE;
+    }
+
+    private void suggest(ParameterException failure) {
+        var meant = failure instanceof UnmatchedArgumentException unmatched
+                        && !unmatched.getUnmatched().isEmpty()
+                ? OtherWords.meant(
+                        failure.getCommandLine(), unmatched.getUnmatched().get(0))
+                : List.<String>of();
+        if (meant.isEmpty()) {
+            UnmatchedArgumentException.printSuggestions(failure, terminal.err());
+        } else {
+            terminal.err().println("Did you mean: " + String.join(" or ", meant) + "?");
+        }
     }
 
     @Override
