@@ -243,7 +243,7 @@ final class RaftCluster implements Cluster, Quorum {
                     var report = id.equals(local.id()) ? Optional.of(local) : others.lastReport(id);
                     var lag = leaderCommit.flatMap(commit -> report.filter(known -> reachable.contains(id))
                             .filter(known -> id.equals(local.id()) || others.hasReportedSinceJoining(id))
-                            .map(known -> Math.max(0, commit - known.appliedIndex())));
+                            .map(known -> lag(known, now, commit)));
                     return new MemberStatus(
                             id,
                             addressOf(id),
@@ -256,6 +256,12 @@ final class RaftCluster implements Cluster, Quorum {
                 })
                 .sorted(Comparator.comparing(MemberStatus::id))
                 .toList();
+    }
+
+    /** The leader is compared with its own report. That report is older than the commit index in its last heartbeat. */
+    private static long lag(MemberReport report, ReplicaStatus now, long leaderCommit) {
+        long committed = report.id().equals(now.leader()) ? report.commitIndex() : leaderCommit;
+        return Math.max(0, committed - report.appliedIndex());
     }
 
     private boolean hasVote(ReplicaStatus now, String id) {

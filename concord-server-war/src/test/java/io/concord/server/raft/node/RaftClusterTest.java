@@ -50,6 +50,18 @@ class RaftClusterTest {
         assertThat(cluster.standstill()).contains(Duration.ofMinutes(1));
     }
 
+    @Test
+    void a_leader_does_not_lag_because_its_report_is_older_than_its_heartbeat() {
+        leading = following(10);
+        cluster.connected(Map.of("n2", 1));
+
+        cluster.received(report("leader", 9));
+        assertThat(other().lagEntries()).contains(0L);
+
+        cluster.received(new MemberReport("n2", "leader", "n2", 1, 10, 7, 10, 0, 0, 0, 0, 1_000, 1, "test", 0, ""));
+        assertThat(other().lagEntries()).as("entries that it has not applied").contains(3L);
+    }
+
     /** The same writes fill the disks of all members, so that a majority would stop within seconds. */
     @Test
     void the_store_must_not_grow_while_the_log_fills_the_disk_of_a_member() {
