@@ -5,6 +5,8 @@ import io.concord.cli.console.JsonValues;
 import io.concord.cli.console.Table;
 import io.concord.cli.remote.RemoteCommand;
 import io.concord.core.model.Escaped;
+import java.util.List;
+import java.util.Locale;
 import picocli.CommandLine.Command;
 
 @Command(
@@ -16,6 +18,8 @@ import picocli.CommandLine.Command;
             "3:the cluster has a fault, such as no leader or an unreachable voter"
         })
 public final class StatusCommand extends RemoteCommand {
+    private static final List<String> UNITS = List.of("B", "KiB", "MiB", "GiB", "TiB");
+
     @Override
     public Integer call() {
         var remote = access().cluster();
@@ -25,7 +29,16 @@ public final class StatusCommand extends RemoteCommand {
             print(status.body());
         } else {
             var cluster = new Table(
-                    "CLUSTER", "STATUS", "LEADER", "TERM", "REVISION", "ENTRIES", "BYTES", "MEMORY", "SEEN BY");
+                    "CLUSTER",
+                    "STATUS",
+                    "LEADER",
+                    "TERM",
+                    "REVISION",
+                    "ENTRIES",
+                    "BYTES",
+                    "MEMORY",
+                    "SEEN BY",
+                    "MEMORY IN UNITS");
             cluster.row(
                     status.text("cluster"),
                     problems.isEmpty() || status.leader().isEmpty() ? status.text("status") : "degraded",
@@ -35,13 +48,23 @@ public final class StatusCommand extends RemoteCommand {
                     status.text("entries"),
                     status.text("bytes"),
                     status.text("memoryBytes") + " of " + status.text("memoryBytesMax"),
-                    status.node());
+                    status.node(),
+                    size(status.number("memoryBytes")) + " of " + size(status.number("memoryBytesMax")));
             print(cluster);
             print("");
             print(members(status));
         }
         problems.forEach(problem -> warn("problem: " + problem));
         return problems.isEmpty() ? ExitCodes.OK : ExitCodes.CHECK_FAILED;
+    }
+
+    private static String size(long bytes) {
+        double value = bytes;
+        int unit = 0;
+        for (; value >= 1024 && unit < UNITS.size() - 1; unit++) {
+            value /= 1024;
+        }
+        return String.format(Locale.ROOT, unit == 0 ? "%.0f %s" : "%.1f %s", value, UNITS.get(unit));
     }
 
     private void warn(String line) {

@@ -24,6 +24,16 @@ class StatusCommandTest {
         assertThat(status(member("n2", true, false))).isEqualTo(3);
     }
 
+    @Test
+    void readable_sizes_follow_the_columns_that_scripts_read() {
+        var seen = ScriptedNodes.status("n1", "n1", N1).body();
+        var sized = seen.replaceFirst("\\{", "{\"memoryBytes\":445,\"memoryBytesMax\":155713500,");
+
+        nodes.concord("status", nodes.node("n1", List.of(new Answer(200, sized)), List.of()));
+
+        assertThat(nodes.out.toString()).containsPattern("(?m) 445 of 155713500 +n1 +445 B of 148.5 MiB$");
+    }
+
     /** Unreachable members are listed only if they are voters. */
     @Test
     void a_stopped_voter_that_lost_its_disk_counts_as_missing() {
