@@ -7,6 +7,7 @@ import io.concord.cli.remote.RemoteCluster;
 import io.concord.core.model.Escaped;
 import io.concord.core.model.Limits;
 import io.concord.core.protocol.Routes;
+import io.concord.core.protocol.client.BearerToken;
 import io.concord.core.token.IssuedToken;
 import io.concord.transport.Request;
 import jakarta.json.Json;
@@ -57,8 +58,10 @@ final class RevokeCommand extends ChangeCommand {
     public Integer call() {
         var words = given.stream()
                 .map(argument -> argument.equals("-") ? standardInput() : argument)
-                .flatMap(text -> Stream.of(text.split("\\s+")))
-                .filter(word -> !word.matches("(?i)|authorization:|bearer"))
+                .flatMap(String::lines)
+                .flatMap(line -> Stream.of(unwrapped(line).split("\\s+")))
+                .filter(word -> !word.matches("(?i)|authorization:|bearer|export"))
+                .map(RevokeCommand::unwrapped)
                 .toList();
         if (words.isEmpty()) {
             throw usage("the input is empty; give a token or its id");
@@ -76,6 +79,10 @@ final class RevokeCommand extends ChangeCommand {
             }
         }
         return ExitCodes.OK;
+    }
+
+    private static String unwrapped(String text) {
+        return BearerToken.read(text).orElse(text);
     }
 
     private String standardInput() {

@@ -23,7 +23,15 @@ class RevokeCommandTest {
 
     @Test
     void a_token_is_revoked_however_it_was_pasted() {
-        for (var form : List.of("%s", "Bearer %s\n", "Authorization: bearer %s\r\n")) {
+        for (var form : List.of(
+                "%s",
+                "Bearer %s\n",
+                "Authorization: bearer %s\r\n",
+                "\"%s\"\n",
+                "'%s'",
+                "export CONCORD_TOKEN=%s\n",
+                "CONCORD_TOKEN='%s'",
+                "\"Authorization: Bearer %s\"")) {
             var given = shell.token("given", "concord-reader");
             var piped = shell.token("piped", "concord-reader");
 

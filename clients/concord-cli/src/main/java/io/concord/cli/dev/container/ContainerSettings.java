@@ -1,6 +1,7 @@
 package io.concord.cli.dev.container;
 
 import io.concord.cli.console.CommandFailure;
+import io.concord.core.protocol.client.BearerToken;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -77,7 +78,7 @@ final class ContainerSettings {
     }
 
     private static String checked(String text, String source) {
-        var token = text.strip();
+        var token = BearerToken.read(text).orElseGet(text::strip);
         if (!VALID_TOKEN.matcher(token).matches()) {
             throw CommandFailure.usage("the token in " + source + " (" + token.length() + " characters) is refused."
                     + " Use 16 to 1024 letters, digits or characters of -._~+/, or remove it to get a random token");

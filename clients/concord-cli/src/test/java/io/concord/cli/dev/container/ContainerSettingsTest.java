@@ -19,6 +19,7 @@ class ContainerSettingsTest {
         var file = Files.writeString(directory.resolve("token"), token + "\n");
 
         assertThat(with("CONCORD_TOKEN", token).givenToken()).contains(token);
+        assertThat(with("CONCORD_TOKEN", "'" + token + "'").givenToken()).contains(token);
         assertThat(with("CONCORD_TOKEN_FILE", file.toString()).givenToken()).contains(token);
     }
 
