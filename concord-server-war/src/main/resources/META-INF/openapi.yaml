@@ -6169,6 +6169,12 @@ components:
         detail:
           type: string
           description: "Explanation for people"
+        reason:
+          description: |-
+            Stable case of the code, for programs. Most problems have none, and later releases may add values.
+            `snapshot-under-way`: the node is still writing the snapshot, and the same request waits for it again.
+            `not-a-voter`: the member to remove has no vote. `already-a-voter`: the member to promote has its vote.
+          type: string
         current:
           $ref: '#/components/schemas/Entry'
         holder:
@@ -7608,6 +7614,9 @@ components:
           description: One sentence for each protection that the hosting server lacks, with the line to add; missing for none
           type: array
           items: { type: string }
+        openLiberty:
+          description: Version of the Open Liberty that hosts the node; missing for an embedded node, or if it cannot be read
+          type: string
         lostAids:
           description: One sentence for each aid that does not work in the node's version of Open Liberty; missing for none
           type: array

@@ -34,7 +34,7 @@ final class AnswerReader {
     }
 
     static Answer read(HttpResponse<byte[]> response) {
-        return read(response.statusCode(), response.headers(), response.body());
+        return response.statusCode() == OK ? replied(response.headers(), response.body()) : failed(response);
     }
 
     /** Reads the answer to a batch that came over a standing connection. */
@@ -44,6 +44,9 @@ final class AnswerReader {
 
     /** Reads the answer to a request other than a batch, which is JSON or has no body. */
     static Answer readOther(HttpResponse<byte[]> response) {
+        if (response.statusCode() > NO_CONTENT) {
+            return failed(response);
+        }
         return response.statusCode() == NO_CONTENT
                 ? new Answer.Responded(
                         response.headers().firstValue(Headers.DELETED).orElse(""))
@@ -72,8 +75,10 @@ final class AnswerReader {
         return HttpHeaders.of(headers, (name, value) -> true);
     }
 
-    private static Answer read(int status, HttpHeaders headers, byte[] body) {
-        return status == OK ? replied(headers, body) : failed(status, headers, body);
+    private static Answer failed(HttpResponse<byte[]> response) {
+        boolean hadToken =
+                response.request().headers().firstValue("Authorization").isPresent();
+        return failed(error(response.statusCode(), response.headers(), response.body(), hadToken));
     }
 
     private static Answer failed(int status, HttpHeaders headers, byte[] body) {
@@ -89,7 +94,13 @@ final class AnswerReader {
                         error.pause().toNanos());
     }
 
-    static ErrorAnswer error(int status, HttpHeaders headers, byte[] body) {
+    /** @param hadToken whether the request was sent with a token */
+    static ErrorAnswer error(int status, HttpHeaders headers, byte[] body, boolean hadToken) {
+        var error = error(status, headers, body);
+        return hadToken ? error : MissingToken.explained(error, headers);
+    }
+
+    private static ErrorAnswer error(int status, HttpHeaders headers, byte[] body) {
         return ErrorAnswer.of(status, headers, new String(body, StandardCharsets.UTF_8));
     }
 

@@ -53,6 +53,7 @@ final class Liveness {
     private boolean wasUsed;
     private boolean hasWarned;
     private boolean hasDoubted;
+    private boolean lacksToken;
 
     private final class Member {
         private final URI uri;
@@ -237,7 +238,8 @@ final class Liveness {
         } else if (answer.isServing()) {
             // The token may not read the status, or its rate limit is reached.
             serves(member, REFUSED_TICKS);
-        } else if (answer instanceof Answer.Refused) {
+        } else if (answer instanceof Answer.Refused refused) {
+            lacksToken = refused.detail().endsWith(MissingToken.ADVICE);
             // A proxy that does not pass the probe says nothing against the member.
             if (answer.refusesToken() && !member.refusesToken) {
                 members.values().forEach(other -> other.needsProbe |= !other.refusesToken);
@@ -298,7 +300,8 @@ final class Liveness {
             log(
                     Level.WARNING,
                     "the cluster refuses the token of this client, which may be expired or revoked. Requests fail, and"
-                            + " locks, leases and registrations end, until the client has a valid token");
+                            + " locks, leases and registrations end, until the client has a valid token"
+                            + (lacksToken ? MissingToken.ADVICE : ""));
         } else if (next == ClusterState.SERVES && hasWarned) {
             hasWarned = false;
             log(Level.INFO, "the cluster accepts the token of this client again");

@@ -30,6 +30,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
@@ -51,6 +52,9 @@ public final class PlainConnection {
     /** Time that the JDK's client gets to report its own timeout. */
     private static final long GRACE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
+    /** Rounds before a mismatch of TLS is final. A load balancer may lead the next attempt to a node that fits. */
+    private static final int MISMATCH_ROUNDS = 3;
+
     private static final long FOREVER_NANOS = Long.MAX_VALUE / 4;
     private static final Answer SERVED = new Answer.Responded("");
 
@@ -67,6 +71,8 @@ public final class PlainConnection {
         REFUSED,
         /** The request must not be sent again. */
         NOT_REPEATED,
+        /** Every attempt has shown that the endpoint's TLS does not fit. */
+        MISMATCH,
         TIMEOUT,
         INTERRUPTED
     }
@@ -160,6 +166,8 @@ public final class PlainConnection {
         private volatile int next;
         private volatile boolean isFirstRound = true;
         private volatile boolean anyAnswered;
+        private final AtomicInteger attempts = new AtomicInteger();
+        private final AtomicInteger mismatches = new AtomicInteger();
 
         Call(Request request, Plan plan, Report report, Body<T> body) {
             this.request = request;
@@ -207,6 +215,10 @@ public final class PlainConnection {
 
         @Override
         public boolean hasTimeAfter(long pauseNanos) {
+            if (!isFirstRound && mismatches.get() >= Math.max(attempts.get(), MISMATCH_ROUNDS * uris.size())) {
+                ending = Ending.MISMATCH;
+                return false;
+            }
             var hasTime = isFirstRound || (!plan.once() && shareNanos(next, pauseNanos) >= SHARE_NANOS_MIN);
             if (!hasTime) {
                 ending = Ending.TIMEOUT;
@@ -223,6 +235,7 @@ public final class PlainConnection {
         @Override
         public CompletableFuture<Answer> send(
                 URI endpoint, Optional<String> token, Request request, long timeoutNanos, long heldNanos) {
+            attempts.incrementAndGet();
             int place = uris.indexOf(endpoint);
             anyAnswered = anyAnswered && place >= next && place > 0;
             long limitNanos = Math.max(shareNanos(place, 0), TimeUnit.MILLISECONDS.toNanos(1));
@@ -240,7 +253,8 @@ public final class PlainConnection {
                             info -> AnswerReader.isSuccess(info)
                                     ? body.handler().apply(info)
                                     : BodySubscribers.mapping(BodySubscribers.ofByteArray(), bytes -> {
-                                        error.complete(AnswerReader.error(info.statusCode(), info.headers(), bytes));
+                                        error.complete(AnswerReader.error(
+                                                info.statusCode(), info.headers(), bytes, token.isPresent()));
                                         return body.empty();
                                     }));
             var answered = sent.copy();
@@ -266,6 +280,9 @@ public final class PlainConnection {
 
         private Answer unanswered(URI endpoint, Throwable failure) {
             var kind = TransportFailure.of(failure, endpoint);
+            if (kind.isMismatch()) {
+                mismatches.incrementAndGet();
+            }
             report.unanswered(endpoint, kind, failure);
             return Reasons.notServed(kind, failure, endpoint);
         }

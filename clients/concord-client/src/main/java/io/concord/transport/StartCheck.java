@@ -64,6 +64,8 @@ record StartCheck(List<URI> endpoints, Liveness liveness, Duration connectTimeou
     }
 
     private static String reason(Answer answer) {
-        return answer instanceof Answer.Refused refused ? refused.detail() : ((Answer.NotServed) answer).reason();
+        return answer instanceof Answer.Refused refused
+                ? refused.detail().replace(MissingToken.ADVICE, "")
+                : ((Answer.NotServed) answer).reason();
     }
 }

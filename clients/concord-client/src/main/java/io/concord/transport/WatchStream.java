@@ -189,8 +189,8 @@ final class WatchStream implements StoreConnection.Subscription, Runnable {
                 read(response, body);
                 return Optional.empty();
             }
-            var error =
-                    AnswerReader.error(response.statusCode(), response.headers(), body.readNBytes(PROBLEM_BYTES_MAX));
+            var error = AnswerReader.error(
+                    response.statusCode(), response.headers(), body.readNBytes(PROBLEM_BYTES_MAX), token.isPresent());
             return problem(error, token);
         }
     }

@@ -1,6 +1,7 @@
 package io.concord.server.service;
 
 import io.concord.core.protocol.ErrorCode;
+import io.concord.core.protocol.ProblemReason;
 
 /** The outcome is unknown: the operation may have happened or may still happen. Retry only with the same request id. */
 public final class IndeterminateException extends RequestFailure {
@@ -8,5 +9,9 @@ public final class IndeterminateException extends RequestFailure {
 
     public IndeterminateException(String message) {
         super(ErrorCode.TIMEOUT, message);
+    }
+
+    public IndeterminateException(ProblemReason reason, String message) {
+        super(ErrorCode.TIMEOUT, reason, message);
     }
 }

@@ -1,8 +1,11 @@
 package io.concord.server.service;
 
 import io.concord.core.protocol.ErrorCode;
+import io.concord.core.protocol.ProblemReason;
+import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The reason why a request has no result, with the error code of the HTTP API. The message is for the client: it names what was
@@ -12,10 +15,16 @@ public class RequestFailure extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     private final ErrorCode code;
+    private final @Nullable ProblemReason reason;
 
     public RequestFailure(ErrorCode code, String message) {
+        this(code, null, message);
+    }
+
+    public RequestFailure(ErrorCode code, @Nullable ProblemReason reason, String message) {
         super(message, null, false, false);
         this.code = code;
+        this.reason = reason;
     }
 
     /** Returns the failure for a malformed request. */
@@ -31,5 +40,9 @@ public class RequestFailure extends RuntimeException {
 
     public final ErrorCode code() {
         return code;
+    }
+
+    public final Optional<ProblemReason> problemReason() {
+        return Optional.ofNullable(reason);
     }
 }

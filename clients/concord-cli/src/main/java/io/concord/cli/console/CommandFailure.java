@@ -1,6 +1,7 @@
 package io.concord.cli.console;
 
 import io.concord.core.protocol.ErrorCode;
+import io.concord.core.protocol.ProblemReason;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -20,6 +21,8 @@ public final class CommandFailure extends RuntimeException {
 
     /** Code of the problem document; null if there was none. */
     private final @Nullable String code;
+
+    private @Nullable ProblemReason reason;
 
     private CommandFailure(int exitCode, @Nullable String code, String message, @Nullable Throwable cause) {
         super(message, cause);
@@ -86,6 +89,17 @@ public final class CommandFailure extends RuntimeException {
     /** Returns whether the cluster refused with this code. */
     public boolean is(ErrorCode known) {
         return known.code().equals(code);
+    }
+
+    /** Records the reason in the cluster's last answer, and returns this failure. */
+    public CommandFailure because(@Nullable ProblemReason answered) {
+        reason = answered;
+        return this;
+    }
+
+    /** Returns whether the cluster's last answer had this reason. */
+    public boolean is(ProblemReason known) {
+        return known == reason;
     }
 
     /** Returns one of {@link ExitCodes}. */

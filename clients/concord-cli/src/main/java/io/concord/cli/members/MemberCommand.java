@@ -9,6 +9,7 @@ import io.concord.cli.remote.Pause;
 import io.concord.cli.remote.RemoteCluster;
 import io.concord.core.protocol.Durations;
 import io.concord.core.protocol.ErrorCode;
+import io.concord.core.protocol.ProblemReason;
 import jakarta.json.Json;
 import java.time.Duration;
 import java.time.Instant;
@@ -165,14 +166,13 @@ public final class MemberCommand extends CommandGroup {
                         + "vote back by itself. The command also succeeds if the member has its vote already."
             })
     static final class Replace extends Joining {
-        /** It must match {@code MembershipChanges}. An older leader refuses to promote itself with other words. */
-        private static final String VOTER_ALREADY = "is a voter already";
-
-        /** The status alone is no proof: an old disk takes itself for a voter until it has caught up. */
+        /**
+         * The status alone is no proof: an old disk takes itself for a voter until it has caught up. An older leader refuses to
+         * promote itself for another reason.
+         */
         @Override
         boolean isDone(Member voter, CommandFailure refusal) {
-            return voter.role().equals("leader")
-                    || String.valueOf(refusal.getMessage()).contains(VOTER_ALREADY);
+            return voter.role().equals("leader") || refusal.is(ProblemReason.ALREADY_A_VOTER);
         }
     }
 

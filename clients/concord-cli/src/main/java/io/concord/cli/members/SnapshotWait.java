@@ -5,6 +5,7 @@ import io.concord.cli.console.ExitCodes;
 import io.concord.cli.remote.AccessOptions;
 import io.concord.core.protocol.Durations;
 import io.concord.core.protocol.ErrorCode;
+import io.concord.core.protocol.ProblemReason;
 import io.concord.core.protocol.Routes;
 import io.concord.transport.Request;
 import jakarta.json.JsonObject;
@@ -23,9 +24,6 @@ import java.util.function.Consumer;
 record SnapshotWait(AccessOptions options, URI endpoint, boolean isLimited, Consumer<Duration> progress) {
     private static final Request SNAPSHOT = Request.post(Routes.CLUSTER_SNAPSHOT);
 
-    /** It must match {@code RaftControl}. */
-    private static final String UNDER_WAY = "it is still being written";
-
     /** More than the default of {@code concord.request.timeout-millis-max}. */
     private static final Duration SILENCE_MAX = Duration.ofSeconds(70);
 
@@ -39,7 +37,7 @@ record SnapshotWait(AccessOptions options, URI endpoint, boolean isLimited, Cons
         } catch (CommandFailure e) {
             // The node's own timeout may be longer than that of the command.
             boolean isSlow = !isLimited && Instant.now().isAfter(begin.plus(timeout.dividedBy(2)));
-            if (e.exitCode() != ExitCodes.INDETERMINATE || !(isUnderWay(e) || isSlow)) {
+            if (e.exitCode() != ExitCodes.INDETERMINATE || !(e.is(ProblemReason.SNAPSHOT_UNDER_WAY) || isSlow)) {
                 throw e;
             }
             return join(begin, timeout);
@@ -58,16 +56,12 @@ record SnapshotWait(AccessOptions options, URI endpoint, boolean isLimited, Cons
                 // A retry after a failed snapshot would begin another one, without end.
                 return options.cluster().sendOnce(endpoint, SNAPSHOT, limit).json();
             } catch (CommandFailure e) {
-                if (!isUnderWay(e)) {
+                if (!e.is(ProblemReason.SNAPSHOT_UNDER_WAY)) {
                     throw e.is(ErrorCode.UNAVAILABLE)
                             ? e
                             : CommandFailure.indeterminate(String.valueOf(e.getMessage()));
                 }
             }
         }
-    }
-
-    private static boolean isUnderWay(CommandFailure failure) {
-        return String.valueOf(failure.getMessage()).contains(UNDER_WAY);
     }
 }

@@ -5,6 +5,7 @@ import io.concord.cli.console.ExitCodes;
 import io.concord.cli.remote.Pause;
 import io.concord.cli.remote.RemoteCluster;
 import io.concord.core.protocol.ErrorCode;
+import io.concord.core.protocol.ProblemReason;
 import io.concord.core.protocol.Routes;
 import io.concord.transport.Request;
 import java.time.Instant;
@@ -18,9 +19,6 @@ import java.time.Instant;
  * @param voter whether the member should be a voter
  */
 record VoteChange(RemoteCluster cluster, String id, boolean voter) {
-    /** Part of the leader's message if the member to remove is not a voter; it must match {@code MembershipChanges}. */
-    private static final String NO_VOTER = "is no voter";
-
     /**
      * Asks the endpoints until the leader has made the change.
      *
@@ -52,9 +50,7 @@ record VoteChange(RemoteCluster cluster, String id, boolean voter) {
                 cluster.sendUnnamed(request());
                 return;
             } catch (CommandFailure e) {
-                if (!voter
-                        && e.is(ErrorCode.CONFLICT)
-                        && String.valueOf(e.getMessage()).contains(NO_VOTER)) {
+                if (!voter && e.is(ErrorCode.CONFLICT) && e.is(ProblemReason.NOT_A_VOTER)) {
                     return;
                 }
             }

@@ -5,6 +5,7 @@ import io.concord.cli.console.ExitCodes;
 import io.concord.core.protocol.Durations;
 import io.concord.core.protocol.ErrorCode.Effect;
 import io.concord.core.protocol.Headers;
+import io.concord.core.protocol.ProblemReason;
 import io.concord.core.protocol.client.ErrorAnswer;
 import io.concord.core.protocol.client.TransportFailure;
 import io.concord.transport.PlainConnection;
@@ -26,6 +27,7 @@ final class FailureReport implements PlainConnection.Report {
     private final String named;
     private final Map<URI, CommandFailure> tried = new LinkedHashMap<>();
     private @Nullable CommandFailure refusal;
+    private @Nullable ProblemReason lastReason;
 
     FailureReport(Request request, Plan plan) {
         var id = request.headers().get(Headers.IDEMPOTENCY_KEY);
@@ -35,12 +37,13 @@ final class FailureReport implements PlainConnection.Report {
 
     @Override
     public synchronized void answered(URI endpoint, ErrorAnswer error) {
+        lastReason = error.reason().orElse(null);
         int exitCode = error.effect() == Effect.REFUSED ? ExitCodes.REFUSED : ExitCodes.UNAVAILABLE;
         var failure = error.code()
                 .map(code -> new CommandFailure(
                         error.status() == NOT_FOUND ? ExitCodes.NOT_FOUND : exitCode,
                         code,
-                        error.detail() + " (" + code + ", " + error.status() + ")"))
+                        NoToken.forCommands(error.detail()) + " (" + code + ", " + error.status() + ")"))
                 .orElseGet(() -> new CommandFailure(exitCode, error.detail()));
         tried.put(endpoint, failure);
         if (error.effect() == Effect.REFUSED) {
@@ -51,12 +54,17 @@ final class FailureReport implements PlainConnection.Report {
 
     @Override
     public synchronized void unanswered(URI endpoint, TransportFailure kind, Throwable failure) {
+        lastReason = null;
         var hint = kind == TransportFailure.CERTIFICATE_UNTRUSTED ? "; --ca-file names the certificates to trust" : "";
         tried.put(endpoint, CommandFailure.unavailable(kind.text(failure) + hint));
     }
 
     @Override
     public synchronized CommandFailure failure(Ending ending, Effect effect) {
+        return described(ending, effect).because(lastReason);
+    }
+
+    private CommandFailure described(Ending ending, Effect effect) {
         if (plan.once() && !tried.isEmpty()) {
             return tried.values().iterator().next();
         }
@@ -66,6 +74,9 @@ final class FailureReport implements PlainConnection.Report {
         return switch (ending) {
             case REFUSED -> refused(Objects.requireNonNull(refusal), isUnknown);
             case NOT_REPEATED -> CommandFailure.indeterminate(unknown + reasons());
+            case MISMATCH ->
+                CommandFailure.unavailable(
+                        "no endpoint could carry out the request, and nothing has happened" + reasons());
             case TIMEOUT ->
                 isUnknown
                         ? CommandFailure.indeterminate("no answer" + time + ", so " + unknown + reasons())

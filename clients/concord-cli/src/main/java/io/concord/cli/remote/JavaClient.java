@@ -108,7 +108,7 @@ public final class JavaClient implements AutoCloseable {
 
     /** Returns the failure of a request that changes nothing lasting: an unknown outcome counts as unavailable. */
     public static CommandFailure failure(ConcordException failure) {
-        var message = String.valueOf(failure.getMessage());
+        var message = NoToken.forCommands(String.valueOf(failure.getMessage()));
         if (!(failure instanceof RefusedException refused)) {
             return CommandFailure.unavailable(message);
         }

@@ -37,6 +37,16 @@ class MemberCommandTest {
         assertThat(nodes.asked("POST")).isEqualTo("n1 POST /v1/cluster/members/n4/promote");
     }
 
+    @Test
+    void the_reason_confirms_a_change_whatever_the_words_are() {
+        var voter = List.of(status("n1", "n1", CAUGHT_UP.replace("false", "true")));
+        var removed = nodes.node("n1", voter, List.of(LOST, CONFLICT.because("not-a-voter")));
+        var replaced = nodes.node("n1", voter, List.of(CONFLICT.because("already-a-voter")));
+
+        assertThat(nodes.concord("member remove n4", removed)).isZero();
+        assertThat(nodes.concord("member replace n4 --wait 5s", replaced)).isZero();
+    }
+
     /** In the status, a voter that lost its disk has no vote, but it still counts. */
     @Test
     void a_removal_with_a_lost_answer_succeeds_when_the_leader_confirms_it() {

@@ -27,7 +27,11 @@ final class ScriptedNodes implements AutoCloseable {
     /** The node receives the request and closes the connection without an answer. */
     static final Answer LOST = new Answer(0, "");
 
-    record Answer(int status, String body) {}
+    record Answer(int status, String body) {
+        Answer because(String reason) {
+            return new Answer(status, body.replace("{", "{\"reason\":\"" + reason + "\","));
+        }
+    }
 
     final StringWriter out = new StringWriter();
     final StringWriter err = new StringWriter();

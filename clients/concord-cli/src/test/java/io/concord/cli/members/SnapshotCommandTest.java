@@ -43,6 +43,16 @@ class SnapshotCommandTest {
     }
 
     @Test
+    void the_reason_decides_whether_the_command_waits_whatever_the_words_are() {
+        var writing = TIMEOUT.because("snapshot-under-way");
+        var done = new Answer(200, "{\"index\":7}");
+
+        assertThat(nodes.concord("snapshot", node(writing, writing, done))).isZero();
+        assertThat(nodes.concord("snapshot", node(WRITING.because("of-a-later-release"), done)))
+                .isEqualTo(6);
+    }
+
+    @Test
     void json_output_names_the_node() {
         assertThat(shell.concord("snapshot --output json"))
                 .as(shell.err.toString())

@@ -2,9 +2,11 @@ package io.concord.cli.remote;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.net.httpserver.HttpExchange;
 import io.concord.cli.console.CommandFailure;
 import io.concord.cli.console.ExitCodes;
 import io.concord.cli.dev.keys.TestCertificates;
+import io.concord.embedded.EmbeddedConcord;
 import io.concord.transport.Request;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -39,6 +41,33 @@ class UnansweredTest {
                     .asInstanceOf(InstanceOfAssertFactories.type(CommandFailure.class))
                     .extracting(CommandFailure::exitCode)
                     .isEqualTo(ExitCodes.UNAVAILABLE);
+        }
+    }
+
+    @Test
+    void a_mismatch_of_tls_at_every_endpoint_does_not_wait_for_the_timeout() throws Exception {
+        try (var store = EmbeddedConcord.builder().start();
+                var endpoints = new FakeEndpoints()) {
+            var plain = URI.create(store.endpoint().replace("http:", "https:"));
+            var untrusted = endpoints.open(new TestCertificates("authority").client("CN=n1"), HttpExchange::close);
+            var encrypted = URI.create("http://127.0.0.1:" + untrusted.getPort());
+            var access = new Access(
+                    List.of(plain, untrusted, encrypted), Optional.empty(), Optional.empty(), Duration.ofMinutes(1));
+
+            assertThatThrownBy(() -> new RemoteCluster(access).send(Request.get("/v1/x")))
+                    .hasMessageContainingAll("nothing has happened", "does not use TLS", "not trusted", "requires TLS")
+                    .hasMessageNotContaining("within");
+        }
+    }
+
+    @Test
+    void an_endpoint_that_may_still_start_gets_the_whole_timeout() throws Exception {
+        try (var store = EmbeddedConcord.builder().start()) {
+            var asked = List.of(URI.create(store.endpoint().replace("http:", "https:")), FakeEndpoints.closedPort());
+            var access = new Access(asked, Optional.empty(), Optional.empty(), Duration.ofSeconds(2));
+
+            assertThatThrownBy(() -> new RemoteCluster(access).send(Request.get("/v1/x")))
+                    .hasMessageContaining("within 2 s");
         }
     }
 

@@ -6,6 +6,7 @@ import io.concord.cli.Shell;
 import io.concord.cli.console.ExitCodes;
 import io.concord.core.model.Escaped;
 import java.io.ByteArrayInputStream;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
@@ -28,6 +29,30 @@ class CheckTokenCommandTest {
         assertThat(shell.rows())
                 .contains("alg|ES256", "|subject|ci", "|groups|concord-writer", "|roles|concord-writer");
         assertThat(shell.out.toString()).doesNotContain(token.split("\\.", -1));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"'%s'", "export CONCORD_TOKEN=%s\n", "CONCORD_TOKEN=\"%s\"\r\n", "'Authorization: Bearer %s'"})
+    void a_token_file_takes_the_forms_that_people_paste(String form) {
+        var pasted = form.formatted(shell.store().token()).getBytes(StandardCharsets.UTF_8);
+        var words = List.of("token", "check", "--endpoint", shell.store().endpoint(), "--token-file", "-");
+
+        assertThat(shell.piped(new ByteArrayInputStream(pasted), words))
+                .as(shell.err.toString())
+                .isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"get a", "put a b", "status", "doctor", "watch", "service list"})
+    void a_command_without_a_token_names_the_variable_and_the_option(String command) {
+        var words = List.of((command + " --endpoint " + shell.store().endpoint()).split(" "));
+
+        assertThat(shell.piped(InputStream.nullInputStream(), words)).isEqualTo(ExitCodes.REFUSED);
+
+        assertThat(shell.err.toString())
+                .contains("has no token", "CONCORD_TOKEN", "--token-file")
+                .doesNotContain("Authorization", "concord.client");
     }
 
     @Test

@@ -4,6 +4,7 @@ import static io.concord.server.json.JsonFactory.JSON;
 
 import io.concord.core.model.InvalidValueException;
 import io.concord.core.protocol.ErrorCode;
+import io.concord.core.protocol.ProblemReason;
 import io.concord.server.http.requests.RequestContext;
 import io.concord.server.service.RequestFailure;
 import io.concord.server.service.rate.RateLimitedException;
@@ -58,7 +59,10 @@ public class FailureMapper implements ExceptionMapper<Throwable> {
                     .with("oldestRevision", JSON.createValue(compacted.oldestRevision()));
         }
         if (failure instanceof RequestFailure known) {
-            return new Problem(known.code(), String.valueOf(known.getMessage()));
+            var problem = new Problem(known.code(), String.valueOf(known.getMessage()));
+            return known.problemReason()
+                    .map(reason -> problem.with(ProblemReason.MEMBER, JSON.createValue(reason.text())))
+                    .orElse(problem);
         }
         if (failure instanceof InvalidValueException invalid) {
             return new Problem(ErrorCode.INVALID_REQUEST, String.valueOf(invalid.getMessage()));

@@ -2,6 +2,7 @@ package io.concord.server.raft.member;
 
 import io.concord.core.model.Escaped;
 import io.concord.core.protocol.ErrorCode;
+import io.concord.core.protocol.ProblemReason;
 import io.concord.raft.consensus.Consensus;
 import io.concord.raft.consensus.Entry;
 import io.concord.raft.consensus.Envelope;
@@ -338,7 +339,10 @@ public final class RaftMember implements Settable, DynamicMembership, AutoClosea
             });
             if (proposed.refusal() != null) {
                 // The refusal contains the member's id as the caller sent it.
-                result.completeExceptionally(new RequestFailure(ErrorCode.CONFLICT, Escaped.text(proposed.refusal())));
+                var detail = Escaped.text(proposed.refusal());
+                // The replica gives only words. RaftControlTest fails if they change.
+                var reason = ProblemReason.of(null, detail).orElse(null);
+                result.completeExceptionally(new RequestFailure(ErrorCode.CONFLICT, reason, detail));
             }
         });
     }

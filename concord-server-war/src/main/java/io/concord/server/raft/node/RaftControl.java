@@ -1,5 +1,6 @@
 package io.concord.server.raft.node;
 
+import io.concord.core.protocol.ProblemReason;
 import io.concord.server.raft.member.RaftMember;
 import io.concord.server.raft.requests.PauseWatch;
 import io.concord.server.service.ClusterControl;
@@ -64,8 +65,13 @@ final class RaftControl implements ClusterControl {
     @Override
     public CompletionStage<Long> snapshot(Deadline deadline) {
         var done = member.snapshot();
-        // 'concord snapshot' recognizes the last words, and asks again.
-        expire(done, deadline, "the snapshot is not on disk yet; it is still being written");
+        // Released command lines recognize the last words.
+        expire(
+                done,
+                deadline,
+                new IndeterminateException(
+                        ProblemReason.SNAPSHOT_UNDER_WAY,
+                        "the snapshot is not on disk yet; it is still being written"));
         return answered(done.exceptionallyCompose(failure -> CompletableFuture.failedFuture(
                 failure instanceof IOException disk
                         ? UnavailableException.notNow("the snapshot could not be written (" + disk.getMessage()
@@ -128,7 +134,10 @@ final class RaftControl implements ClusterControl {
         try {
             var result = change.call();
             // A change that has not begun by the deadline is dropped.
-            expire(result, deadline, "the change is not committed yet; check the members before you retry");
+            expire(
+                    result,
+                    deadline,
+                    new IndeterminateException("the change is not committed yet; check the members before you retry"));
             return answered(result.thenAccept(done -> {}));
         } catch (Exception e) {
             return CompletableFuture.failedFuture(e);
@@ -150,11 +159,11 @@ final class RaftControl implements ClusterControl {
         return result.whenCompleteAsync((done, failure) -> {}, answers);
     }
 
-    private void expire(CompletableFuture<?> result, Deadline deadline, String message) {
+    private void expire(CompletableFuture<?> result, Deadline deadline, IndeterminateException failure) {
         var expiry = timers.schedule(
-                () -> result.completeExceptionally(new IndeterminateException(message)),
+                () -> result.completeExceptionally(failure),
                 Math.max(0, deadline.remainingMillis()),
                 TimeUnit.MILLISECONDS);
-        result.whenComplete((done, failure) -> expiry.cancel(false));
+        result.whenComplete((done, thrown) -> expiry.cancel(false));
     }
 }

@@ -1,6 +1,7 @@
 package io.concord.server.raft.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import io.concord.core.format.FormatVersions;
@@ -9,6 +10,7 @@ import io.concord.raft.consensus.Settings;
 import io.concord.raft.replica.SnapshotInterval;
 import io.concord.raft.storage.DurableStorage;
 import io.concord.raft.storage.FakeDisk;
+import io.concord.server.http.problems.FailureMapper;
 import io.concord.server.raft.TestNodes;
 import io.concord.server.raft.member.FailStop;
 import io.concord.server.raft.member.MemberObserver;
@@ -17,8 +19,12 @@ import io.concord.server.raft.member.RaftMember;
 import io.concord.server.raft.requests.AppliedTime;
 import io.concord.server.raft.requests.Formats;
 import io.concord.server.raft.requests.PauseWatch;
+import io.concord.server.service.Deadline;
 import io.concord.server.service.OpenViews;
+import io.concord.server.service.RequestFailure;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -118,6 +124,23 @@ class RaftControlTest {
                         .succeedsWithin(NodeCluster.TIMEOUT)
                         .asString()
                         .startsWith("concord-answer"));
+    }
+
+    @Test
+    void the_answers_that_the_command_line_acts_on_have_a_reason() {
+        assertThat(problem(control.remove("n9", NodeCluster.deadline()))).contains("\"reason\":\"not-a-voter\"");
+        assertThat(problem(control.promote("n1", NodeCluster.deadline()))).contains("\"reason\":\"already-a-voter\"");
+        assertThat(problem(control.promote("n9", NodeCluster.deadline()))).doesNotContain("\"reason\"");
+
+        holdReplica();
+
+        assertThat(problem(control.snapshot(Deadline.in(Duration.ofMillis(1)))))
+                .contains("\"reason\":\"snapshot-under-way\"", "it is still being written");
+    }
+
+    private static String problem(CompletionStage<?> failing) {
+        var failure = RequestFailure.causeOf(catchThrowable(failing.toCompletableFuture()::join));
+        return new String(FailureMapper.problem(failure).body(), StandardCharsets.UTF_8);
     }
 
     /** Its caller may have given up long ago, and may have changed the members in another way since. */

@@ -2,6 +2,7 @@ package io.concord.core.protocol.client;
 
 import io.concord.core.model.Escaped;
 import io.concord.core.protocol.ErrorCode;
+import io.concord.core.protocol.ProblemReason;
 import java.net.http.HttpHeaders;
 import java.time.Duration;
 import java.util.Optional;
@@ -14,11 +15,18 @@ import java.util.regex.Pattern;
  * @param isLocal whether only this endpoint may refuse the request, for example because the clock of the node is wrong, or
  *     because a proxy answers. The client then tries other endpoints, as {@link LocalRefusals} says
  * @param code of the problem document; empty if the answer does not come from Concord
+ * @param reason the case of that code; empty if it has none that this release knows
  * @param detail for people, escaped
  * @param pause how long the client must not send requests to this endpoint; usually zero
  */
 public record ErrorAnswer(
-        int status, ErrorCode.Effect effect, boolean isLocal, Optional<String> code, String detail, Duration pause) {
+        int status,
+        ErrorCode.Effect effect,
+        boolean isLocal,
+        Optional<String> code,
+        Optional<ProblemReason> reason,
+        String detail,
+        Duration pause) {
     private static final int UNAUTHORIZED = 401;
     private static final int TOO_MANY_REQUESTS = 429;
     private static final int SHOWN_CHARACTERS_MAX = 1_000;
@@ -34,6 +42,7 @@ public record ErrorAnswer(
                     effect(problem.getOrDefault("effect", ""), code),
                     status == UNAUTHORIZED,
                     Optional.of(Escaped.text(code)),
+                    ProblemReason.of(problem.get(ProblemReason.MEMBER), detail),
                     Escaped.text(shortened(detail)),
                     pause(status, headers));
         }
@@ -43,8 +52,14 @@ public record ErrorAnswer(
                 foreign.effect(),
                 foreign.effect() == ErrorCode.Effect.REFUSED,
                 Optional.empty(),
+                Optional.empty(),
                 foreign.text(),
                 pause(status, headers));
+    }
+
+    /** Returns this answer with other words for people. */
+    public ErrorAnswer saying(String words) {
+        return new ErrorAnswer(status, effect, isLocal, code, reason, words, pause);
     }
 
     /** Returns the effect that the document names. A later release may have codes that this one does not know. */

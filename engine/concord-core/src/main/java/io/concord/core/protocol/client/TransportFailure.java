@@ -46,6 +46,15 @@ public enum TransportFailure {
         return maybeSent;
     }
 
+    /** Returns whether the server answers, but its TLS does not fit the client's settings. Waiting does not mend that. */
+    public boolean isMismatch() {
+        return switch (this) {
+            case NOT_ENCRYPTED, ENCRYPTED, CERTIFICATE_EXPIRED, CERTIFICATE_OF_ANOTHER_NAME, CERTIFICATE_UNTRUSTED ->
+                true;
+            default -> false;
+        };
+    }
+
     /** Classifies an exception of the HTTP client, which may be wrapped in others. */
     public static TransportFailure of(Throwable failure) {
         if (has(failure, UnresolvedAddressException.class)) {
