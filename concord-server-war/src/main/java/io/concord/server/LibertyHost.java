@@ -9,10 +9,14 @@ import io.concord.server.ops.NodeMetrics;
 import io.concord.server.provider.ProviderKeys;
 import io.concord.server.raft.node.RaftNode;
 import io.concord.server.service.NodeDiagnosis;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Properties;
 import org.eclipse.microprofile.config.ConfigProvider;
 
 /** Gives a node in Open Liberty its JGroups channel, MicroProfile JWT, certificates and metrics. */
@@ -59,6 +63,18 @@ record LibertyHost(
     @Override
     public List<String> lostAids() {
         return Aid.losses();
+    }
+
+    @Override
+    public Optional<String> openLiberty() {
+        var file = Path.of(System.getProperty("wlp.install.dir", ""), "lib", "versions", "openliberty.properties");
+        try (var text = Files.newInputStream(file)) {
+            var product = new Properties();
+            product.load(text);
+            return Optional.ofNullable(product.getProperty("com.ibm.websphere.productVersion"));
+        } catch (IOException unknown) {
+            return Optional.empty();
+        }
     }
 
     @Override

@@ -246,6 +246,7 @@ public final class Node implements AutoCloseable {
                         host::certificates,
                         host::gaps,
                         host::lostAids,
+                        host.openLiberty(),
                         host::providerKeysReadAt,
                         expiringTokens::inUse,
                         member.peers(),

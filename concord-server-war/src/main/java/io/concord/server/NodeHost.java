@@ -52,6 +52,11 @@ public interface NodeHost {
         return List.of();
     }
 
+    /** Returns the version of the Open Liberty that hosts the node; empty for another host, or if it is unknown. */
+    default Optional<String> openLiberty() {
+        return Optional.empty();
+    }
+
     /** Returns when the identity provider's keys were last read; see {@link NodeDiagnosis}. */
     default Optional<Instant> providerKeysReadAt() {
         return Optional.empty();

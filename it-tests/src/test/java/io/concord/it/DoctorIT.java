@@ -122,6 +122,8 @@ class DoctorIT {
             return millis > 0 && millis < 1_000 && finding.getString("unit").equals("ms");
         });
         assertThat(findings(report, "certificate")).hasSize(6);
+        assertThat(report.getJsonArray("notes").toString())
+                .containsPattern("Open Liberty [0-9.]+ of n1, n2, n3 has known vulnerabilities");
         // All nodes run on one machine and share its clock.
         assertThat(findings(report, "clock"))
                 .hasSize(4)

@@ -25,6 +25,7 @@ public final class DiagnosisService {
      * @param certificates of the node's ports
      * @param gaps the protections that the hosting server lacks
      * @param lostAids the aids that do not work in this version of the hosting server
+     * @param openLiberty the version of the hosting server, if that is Open Liberty
      * @param peers contacts the other members
      */
     public record Instruments(
@@ -33,6 +34,7 @@ public final class DiagnosisService {
             Supplier<List<NodeDiagnosis.Certificate>> certificates,
             Supplier<List<String>> gaps,
             Supplier<List<String>> lostAids,
+            Optional<String> openLiberty,
             Supplier<Optional<Instant>> providerKeysReadAt,
             Supplier<List<ExpiringToken>> expiringTokens,
             PeerProbe peers,
@@ -106,6 +108,7 @@ public final class DiagnosisService {
                 instruments.certificates().get(),
                 instruments.gaps().get(),
                 instruments.lostAids().get(),
+                instruments.openLiberty(),
                 instruments.providerKeysReadAt().get(),
                 instruments.expiringTokens().get(),
                 peers,

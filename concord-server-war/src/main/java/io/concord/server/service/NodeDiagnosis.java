@@ -22,6 +22,7 @@ import java.util.Optional;
  * @param certificates of the node's ports
  * @param gaps one sentence for each protection that the hosting server lacks
  * @param lostAids one sentence for each aid that does not work in its version of Open Liberty
+ * @param openLiberty that version; empty for another host, or if it is unknown
  * @param providerKeysReadAt when it last read the identity provider's keys; the epoch if it never did, empty without a provider
  * @param expiringTokens of the clients that are connected to this node
  * @param peers the other members
@@ -40,6 +41,7 @@ public record NodeDiagnosis(
         List<Certificate> certificates,
         List<String> gaps,
         List<String> lostAids,
+        Optional<String> openLiberty,
         Optional<Instant> providerKeysReadAt,
         List<ExpiringToken> expiringTokens,
         List<ProbedPeer> peers,

@@ -39,6 +39,7 @@ class DiagnosisServiceTest {
                     () -> List.of(new NodeDiagnosis.Certificate("https", Optional.of(END))),
                     () -> List.of("Add a bell."),
                     () -> List.of("Add a proxy."),
+                    Optional.of("26.0.0.5"),
                     Optional::empty,
                     List::of,
                     () -> CompletableFuture.completedFuture(List.of(PEER)),
@@ -69,6 +70,7 @@ class DiagnosisServiceTest {
         assertThat(found.certificates()).containsExactly(new NodeDiagnosis.Certificate("https", Optional.of(END)));
         assertThat(found.gaps()).containsExactly("Add a bell.");
         assertThat(found.lostAids()).containsExactly("Add a proxy.");
+        assertThat(found.openLiberty()).contains("26.0.0.5");
         assertThat(found.peers()).containsExactly(PEER);
     }
 

@@ -17,8 +17,9 @@ import java.util.List;
  *
  * @param members those that answered, each once, ordered by id
  * @param silent the endpoints that gave no usable answer
+ * @param notes for the operator, beside the findings
  */
-record Answers(List<MemberFacts> members, List<Silent> silent, StoreFacts store) {
+record Answers(List<MemberFacts> members, List<Silent> silent, StoreFacts store, List<String> notes) {
     /**
      * An endpoint that gave no usable answer.
      *
@@ -29,6 +30,10 @@ record Answers(List<MemberFacts> members, List<Silent> silent, StoreFacts store)
     Answers {
         members = List.copyOf(members);
         silent = List.copyOf(silent);
+    }
+
+    Answers(List<MemberFacts> members, List<Silent> silent, StoreFacts store) {
+        this(members, silent, store, List.of());
     }
 
     /** Returns the findings about the members, the endpoints and this machine. At least one member must have answered. */

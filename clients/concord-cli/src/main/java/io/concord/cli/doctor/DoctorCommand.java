@@ -30,7 +30,7 @@ public final class DoctorCommand extends RemoteCommand {
         if (answers.members().isEmpty()) {
             throw noneExamined(answers.silent());
         }
-        var report = new Report(answers.findings());
+        var report = new Report(answers.findings(), answers.notes());
         if (isJson()) {
             print(report.json());
         } else {

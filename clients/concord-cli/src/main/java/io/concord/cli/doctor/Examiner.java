@@ -42,7 +42,10 @@ record Examiner(RemoteCluster cluster, Clock clock) {
                         .join();
             }
             return new Answers(
-                    members.values().stream().map(FactsJson.Facts::member).toList(), silent, store(members.values()));
+                    members.values().stream().map(FactsJson.Facts::member).toList(),
+                    silent,
+                    store(members.values()),
+                    Advisories.notes(members.values()));
         } finally {
             threads.shutdownNow();
         }

@@ -33,7 +33,7 @@ final class FactsJson {
     private static final List<String> FIGURES =
             List.of("uptimeMillis", "term", "majority", "reachableVoters", "memoryBytes", "memoryBytesMax");
 
-    record Facts(MemberFacts member, StoreFacts store) {}
+    record Facts(MemberFacts member, StoreFacts store, Optional<String> openLiberty) {}
 
     private FactsJson() {}
 
@@ -55,7 +55,9 @@ final class FactsJson {
                     condition(diagnosis),
                     diagnosis.getJsonArray("peers").getValuesAs(FactsJson::peer));
             return new Facts(
-                    member, diagnosis.containsKey("store") ? store(diagnosis.getJsonObject("store")) : StoreFacts.NONE);
+                    member,
+                    diagnosis.containsKey("store") ? store(diagnosis.getJsonObject("store")) : StoreFacts.NONE,
+                    text(diagnosis, "openLiberty"));
         } catch (NullPointerException | ClassCastException | IllegalArgumentException | DateTimeException e) {
             throw CommandFailure.local(endpoint + " did not answer in the format of this Concord version", e);
         }

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Prints findings: a line for each check that passed, then warnings and problems, then what to do about them. */
-record Report(List<Finding> findings) {
+/** Prints findings: a line for each check that passed, then warnings and problems, then what to do about them, then notes. */
+record Report(List<Finding> findings, List<String> notes) {
     Verdict verdict() {
         return findings.stream()
                 .map(Finding::verdict)
@@ -36,6 +36,7 @@ record Report(List<Finding> findings) {
         terminal.print(table);
         terminal.print("");
         advice().forEach((advice, about) -> terminal.print(Escaped.text(about + ": " + advice)));
+        notes.forEach(note -> terminal.print(Escaped.text("note: " + note)));
         terminal.print(summary());
     }
 
@@ -47,6 +48,7 @@ record Report(List<Finding> findings) {
                 .add("problems", count(Verdict.PROBLEM))
                 .add("warnings", count(Verdict.WARNING))
                 .add("findings", found)
+                .add("notes", Json.createArrayBuilder(notes))
                 .build()
                 .toString();
     }

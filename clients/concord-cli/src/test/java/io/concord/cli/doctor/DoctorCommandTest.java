@@ -11,10 +11,13 @@ import io.concord.core.protocol.Routes;
 import jakarta.json.JsonObject;
 import java.io.IOException;
 import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -80,6 +83,44 @@ class DoctorCommandTest {
                 .containsPattern("ok +disk +n1 50.0 % free, 0.0 MiB; n2 50.0 % .*; n3 50.0 %")
                 .containsPattern("ok +round-trip +n1 to n2 0.8 ms; n1 to n3 0.8 ms; n2 to n1 ")
                 .doesNotContain("problem", "warning");
+    }
+
+    @Test
+    void an_open_liberty_with_advisories_gets_a_note_that_changes_no_result() throws IOException {
+        var members = List.of(on("n1", "26.0.0.5"), on("n2", "26.0.0.5"), on("n3", "26.0.0.11"));
+
+        assertThat(run(members)).as(out + "" + err).isZero();
+        assertThat(out.toString().lines().filter(line -> line.startsWith("note")))
+                .singleElement()
+                .asString()
+                .contains("Open Liberty 26.0.0.5 of n1, n2 has known vulnerabilities", "SECURITY.md");
+        assertThat(out.toString().lines()).endsWith("all checks passed");
+
+        out.getBuffer().setLength(0);
+        assertThat(run(members, "--output", "json")).isZero();
+        assertThat(HealthyMembers.json(out.toString()).getJsonArray("notes")).hasSize(1);
+    }
+
+    @Test
+    void a_later_or_unknown_open_liberty_gets_no_note() throws IOException {
+        assertThat(run(List.of(on("n1", "27.0.0.1-beta"), on("n2", "unknown"), well("n3"))))
+                .isZero();
+
+        assertThat(out.toString()).doesNotContain("note");
+    }
+
+    @Test
+    void the_security_policy_names_the_same_version_and_23_whole_ids() throws IOException {
+        var policy = Files.readString(Path.of("../../SECURITY.md"));
+
+        assertThat(policy).contains("at least " + Advisories.MENDED, "a version before " + Advisories.MENDED);
+        assertThat(Pattern.compile("CVE-\\d{4}-\\d+").matcher(policy).results()).hasSizeGreaterThanOrEqualTo(23);
+    }
+
+    private String on(String id, String openLiberty) throws IOException {
+        var hosted = "\"openLiberty\":\"" + openLiberty + "\",\"peers\":";
+        return server(
+                200, HealthyMembers.status(id), HealthyMembers.diagnosis(id).replace("\"peers\":", hosted));
     }
 
     @Test

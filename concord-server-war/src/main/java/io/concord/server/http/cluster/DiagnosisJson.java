@@ -30,6 +30,7 @@ final class DiagnosisJson {
                 .add("peers", array(found.peers(), DiagnosisJson::described));
         found.failure().ifPresent(failure -> object.add("failure", failure));
         found.alarm().ifPresent(alarm -> object.add("alarm", alarm));
+        found.openLiberty().ifPresent(version -> object.add("openLiberty", version));
         found.providerKeysReadAt().ifPresent(time -> object.add("providerKeysReadAt", time.toEpochMilli()));
         found.syncs().ifPresent(syncs -> object.add("sync", described(syncs)));
         if (!found.store().equals(StoreFacts.NONE)) {

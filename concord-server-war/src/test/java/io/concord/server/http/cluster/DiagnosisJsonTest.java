@@ -31,6 +31,7 @@ class DiagnosisJsonTest {
                         List.of(new NodeDiagnosis.Certificate("cluster", end)),
                         List.of(advice),
                         List.of(advice),
+                        end.map(known -> "26.0.0.5"),
                         Optional.empty(),
                         List.of(),
                         List.of(peer),
@@ -53,7 +54,8 @@ class DiagnosisJsonTest {
                         .concat("'disk':{'freeBytes':4,'totalBytes':3,'dataBytes':2,'logBytes':1},")
                         .concat("'certificates':[{'port':'cluster','endsAt':'2026-01-01T12:00:00Z'}],")
                         .concat("'peers':[{'id':'n2','address':'h2:7800','port':'unknown-host',")
-                        .concat("'roundTripMillis':0.812,'clockOffsetMillis':-3}],'alarm':'look',")
+                        .concat(
+                                "'roundTripMillis':0.812,'clockOffsetMillis':-3}],'alarm':'look','openLiberty':'26.0.0.5',")
                         .concat(
                                 "'sync':{'count':9,'overMillis':4000,'p50Millis':1.234,'p99Millis':2.0,'maxMillis':3.0},")
                         .concat("'gaps':['Add a bell.'],'lostAids':['Add a bell.']}")
@@ -66,7 +68,7 @@ class DiagnosisJsonTest {
 
         var body = body(Optional.empty(), peer, Optional.empty());
 
-        assertThat(body).doesNotContainKeys("failure", "sync", "gaps", "lostAids");
+        assertThat(body).doesNotContainKeys("failure", "sync", "gaps", "lostAids", "openLiberty");
         assertThat(body.getJsonArray("certificates")).hasToString("[{\"port\":\"cluster\"}]");
         assertThat(body.getJsonArray("peers")).hasToString("[{\"id\":\"n2\",\"address\":\"\"}]");
     }

@@ -144,6 +144,7 @@ class CheckupTest {
                         () -> certificates,
                         () -> List.of(gaps),
                         List::of,
+                        Optional.empty(),
                         Optional::empty,
                         List::of,
                         node.peers(),
