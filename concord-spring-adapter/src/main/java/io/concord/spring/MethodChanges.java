@@ -140,7 +140,7 @@ final class MethodChanges {
         return call.caches().stream().anyMatch(MethodCache::failsChangesInOutage);
     }
 
-    /** Returns whether not even an error handler may let a commit pass without its announcement. */
+    /** Returns whether not even an error handler may let a commit pass without its write intent. */
     boolean rollsBack() {
         return call.caches().stream().anyMatch(cache -> cache.availability().rollsBack());
     }

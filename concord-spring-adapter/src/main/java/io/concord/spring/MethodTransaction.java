@@ -28,7 +28,7 @@ import org.springframework.util.ObjectUtils;
  * Loaded only if spring-tx is present.
  */
 final class MethodTransaction implements CommitListeners.Listener {
-    /** Half the life of an announcement. */
+    /** Half the life of a write intent. */
     private static final long ANNOUNCED_NANOS_MAX = TimeUnit.SECONDS.toNanos(25);
 
     private final MethodChanges changes;
@@ -251,7 +251,7 @@ final class MethodTransaction implements CommitListeners.Listener {
             Failures.join(sent);
         } catch (RuntimeException e) {
             if (change.cache().results.isLocal() && Outage.isTemporary(e)) {
-                // The leader has the announcement, and an exception would suggest a rollback.
+                // The leader has the write intent, and an exception would suggest a rollback.
                 change.cache().failedAfterCommit("a change", e);
                 return;
             }

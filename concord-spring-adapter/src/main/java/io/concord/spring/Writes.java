@@ -201,8 +201,8 @@ record Writes(
     }
 
     /**
-     * A listener or a flush can make a change after the transaction's announcement. With {@code on-unavailable=rollback}, that change needs an
-     * announcement of its own, and its failure must stop the commit, whatever the error handler does.
+     * A listener or a flush can make a change after the transaction's write intent. With {@code on-unavailable=rollback}, that change needs an
+     * write intent of its own, and its failure must stop the commit, whatever the error handler does.
      */
     private boolean sendDuringCommit(Write write, CacheTransaction transaction, BooleanSupplier send) {
         try {

@@ -153,7 +153,7 @@ class DeathTest {
             load(shop, 0);
         }
 
-        /** Dies between the announcement and the eviction. */
+        /** Dies between the write intent and the eviction. */
         void commitAndDie() {
             TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
                 @Override

@@ -2,8 +2,8 @@ package io.concord.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.concord.jcache.codec.Codecs;
-import io.concord.jcache.codec.SerialSettings;
+import io.concord.cache.codec.Codecs;
+import io.concord.cache.codec.filter.SerialSettings;
 import org.junit.jupiter.api.Test;
 import org.springframework.data.domain.Pageable;
 

@@ -42,7 +42,7 @@ enum FleetFault {
     /** The time to replace a silent connection. */
     private static final long RECONNECT_MILLIS = 2_000;
 
-    /** The longest wait of a read, and of an announcement with {@code miss}. */
+    /** The longest wait of a read, and of a write intent with {@code miss}. */
     private static final long WAIT_IN_OUTAGE_MILLIS = 500;
 
     /** The allowance for a busy machine. It is shorter than a lease, so one needless wait for a dead instance exceeds it. */
@@ -63,7 +63,7 @@ enum FleetFault {
         return switch (cost) {
             case CHANGE_MILLIS -> SLACK_MILLIS + changeMillis();
             case READ_MILLIS -> SLACK_MILLIS + (strikesMembers() ? WAIT_IN_OUTAGE_MILLIS : 0);
-            // A transaction holds its connection while its announcement waits, and a burst fills the pool twice.
+            // A transaction holds its connection while its write intent waits, and a burst fills the pool twice.
             case QUERY_MILLIS -> SLACK_MILLIS + (strikesMembers() ? 2 * WAIT_IN_OUTAGE_MILLIS : 0);
             case MILLIS_WITHOUT_HIT -> SLACK_MILLIS + HITS_RETURN_MILLIS + millisWithoutLeases();
             case MILLIS_WITHOUT_ANY_HIT -> SLACK_MILLIS + RECONNECT_MILLIS + millisWithoutLeases();

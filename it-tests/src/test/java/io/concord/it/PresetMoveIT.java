@@ -67,7 +67,7 @@ class PresetMoveIT {
         }
     }
 
-    /** The loads of new caches vary, too, because an instance stores no load while a busy writer's announcement is open. */
+    /** The loads of new caches vary, too, because an instance stores no load while a busy writer's write intent is open. */
     private static void assertSimilar(String preset, Map<Kind, Long> moved, Map<Kind, Long> ofNew) {
         System.out.printf("loads with preset=%s: %s after the move, %s in new caches%n", preset, moved, ofNew);
         assertThat(moved)

@@ -38,7 +38,7 @@ class QuarkusCacheIT extends QuarkusContract {
 
         assertThat(callAsync(writer, "write/crash")).failsWithin(WebProcess.TIMEOUT);
 
-        // Without an announcement, the leader would clear the cache only after a minute.
+        // Without a write intent, the leader would clear the cache only after a minute.
         await().atMost(Duration.ofSeconds(20)).until(() -> call(reader, "read/price"), "new"::equals);
     }
 }

@@ -1,7 +1,7 @@
 package io.concord.cache;
 
 import io.concord.cache.backend.Backend;
-import io.concord.cache.backend.Relay;
+import io.concord.cache.backend.Backplane;
 import io.concord.cache.backend.Scope;
 import io.concord.cache.backend.Stages;
 import java.util.ArrayList;
@@ -34,8 +34,8 @@ final class Batches {
      * @param request must start its write on the calling thread
      */
     record Eviction(Backend store, Scope scope, boolean needsLog, Supplier<CompletionStage<?>> request) {
-        @Nullable Relay relay() {
-            return needsLog || scope instanceof Scope.Tagged ? null : store.relay();
+        @Nullable Backplane backplane() {
+            return needsLog || scope instanceof Scope.Tagged ? null : store.backplane();
         }
     }
 
@@ -50,7 +50,7 @@ final class Batches {
      *
      * <p>A notice and a batch of the log cannot share an instant. So the notice is announced before the batch, and ends after it.
      */
-    static CompletionStage<Boolean> send(List<Eviction> evictions, Announcements open) {
+    static CompletionStage<Boolean> send(List<Eviction> evictions, WriteIntents open) {
         if (evictions.size() <= 1 && open.isEmpty()) {
             return throughLog(evictions);
         }
@@ -58,30 +58,31 @@ final class Batches {
         return byRoute(evictions, open).thenApply(whole -> whole && lateRemovals(evictions) == lateBefore);
     }
 
-    private static CompletionStage<Boolean> byRoute(List<Eviction> evictions, Announcements open) {
+    private static CompletionStage<Boolean> byRoute(List<Eviction> evictions, WriteIntents open) {
         return Stages.all(evictions, eviction -> eviction.store().whenRouted()).thenCompose(routed -> {
             var logged = new ArrayList<Eviction>();
-            var relayed = new LinkedHashMap<Relay, List<Eviction>>();
+            var relayed = new LinkedHashMap<Backplane, List<Eviction>>();
             for (var eviction : evictions) {
-                var relay = eviction.relay();
-                (relay == null ? logged : relayed.computeIfAbsent(relay, first -> new ArrayList<>())).add(eviction);
+                var backplane = eviction.backplane();
+                (backplane == null ? logged : relayed.computeIfAbsent(backplane, first -> new ArrayList<>()))
+                        .add(eviction);
             }
             if (logged.isEmpty() || relayed.isEmpty()) {
                 return logged.isEmpty() ? asNotices(relayed, open) : throughLog(logged);
             }
             var planned = relayed.values().stream()
                     .flatMap(List::stream)
-                    .map(eviction -> new Relay.PlannedEviction(eviction.store(), eviction.scope(), true))
+                    .map(eviction -> new Backplane.PlannedEviction(eviction.store(), eviction.scope(), true))
                     .toList();
-            return open.add(planned, Relay::block)
+            return open.add(planned, Backplane::block)
                     .thenCompose(confirmed -> throughLog(logged))
                     .thenCompose(whole -> asNotices(relayed, open).thenApply(own -> whole && own));
         });
     }
 
-    private static CompletionStage<Boolean> asNotices(Map<Relay, List<Eviction>> byRelay, Announcements open) {
+    private static CompletionStage<Boolean> asNotices(Map<Backplane, List<Eviction>> byBackplane, WriteIntents open) {
         CompletionStage<Boolean> whole = Stages.DONE;
-        for (var part : byRelay.entrySet()) {
+        for (var part : byBackplane.entrySet()) {
             var started = new ArrayList<CompletableFuture<?>>();
             var sent = open.end(part.getKey(), () -> part.getValue().forEach(eviction -> started.add(start(eviction))));
             whole = whole.thenCombine(sent, Boolean::logicalAnd).thenCombine(ended(started), (all, ended) -> all);

@@ -4,7 +4,7 @@ import io.concord.cache.WritePlan.AfterRollback;
 import io.concord.cache.adapter.Availability;
 import io.concord.cache.backend.Backend.Held;
 import io.concord.cache.backend.Backend.Put;
-import io.concord.cache.backend.Relay;
+import io.concord.cache.backend.Backplane;
 import io.concord.cache.backend.Scope;
 import io.concord.cache.backend.Stages;
 import io.concord.jcache.api.Outage;
@@ -302,16 +302,16 @@ public final class CacheChange {
 
     /** Returns whether the change can be announced now. */
     boolean isRelayed() {
-        return !needsLog() && !(scope instanceof Scope.Tagged) && cache.store.relay() != null;
+        return !needsLog() && !(scope instanceof Scope.Tagged) && cache.store.backplane() != null;
     }
 
     /** Takes the place of the first eviction. */
-    synchronized Relay.PlannedEviction announced() {
+    synchronized Backplane.PlannedEviction announced() {
         stamp = stamp == Put.ANY_TIME ? cache.store.stamp() : stamp;
-        return new Relay.PlannedEviction(cache.store, scope, isCertain());
+        return new Backplane.PlannedEviction(cache.store, scope, isCertain());
     }
 
-    /** Returns whether the other instances will lose their values, so that the announcement can take them now. */
+    /** Returns whether the other instances will lose their values, so that the write intent can take them now. */
     boolean isCertain() {
         var put = value;
         return put == null || !put.sparesEqualValues();

@@ -463,7 +463,7 @@ final class CacheFacade implements EngineCache {
         }
         var store = state().store;
         return store.whenRouted()
-                .thenCompose(routed -> store.relay() != null
+                .thenCompose(routed -> store.backplane() != null
                         ? Stages.DONE
                         : entries().stamps().fetch().thenApply(answered -> true))
                 .whenComplete((done, failure) -> state().availability.note(failure));

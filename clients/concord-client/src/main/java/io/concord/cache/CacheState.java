@@ -308,7 +308,7 @@ public final class CacheState implements OwnWrites {
         }
     }
 
-    /** Returns whether {@link Backend#relay} is current. */
+    /** Returns whether {@link Backend#backplane} is current. */
     boolean isRouted() {
         var routed = store.whenRouted().toCompletableFuture();
         return routed.isDone() && !routed.isCompletedExceptionally();
@@ -355,7 +355,7 @@ public final class CacheState implements OwnWrites {
                 ? earlier
                 : store.whenRouted()
                         .thenCompose(routed ->
-                                store.relay() == null ? earlier : availability.after(store.whenEvictionsStarted()));
+                                store.backplane() == null ? earlier : availability.after(store.whenEvictionsStarted()));
         return free.thenCompose(ended -> store.whenOpen());
     }
 

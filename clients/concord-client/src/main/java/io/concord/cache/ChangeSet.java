@@ -3,7 +3,7 @@ package io.concord.cache;
 import io.concord.cache.adapter.ChangedCaches;
 import io.concord.cache.backend.Backend.EntrySlot;
 import io.concord.cache.backend.Backend.Held;
-import io.concord.cache.backend.Relay;
+import io.concord.cache.backend.Backplane;
 import io.concord.cache.backend.Scope;
 import io.concord.cache.backend.Stages;
 import io.concord.jcache.api.CacheTransaction;
@@ -51,9 +51,9 @@ public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches 
     /** The caches with private changes or private loads. A hit reads it without the lock. */
     private volatile Set<CacheState> withPrivateState = Set.of();
 
-    private volatile Announcements announcements;
+    private volatile WriteIntents intents;
 
-    /** The changes that the next announcement includes, although the set does not have them yet. */
+    /** The changes that the next write intent includes, although the set does not have them yet. */
     private final Set<Delivery.Planned> planned = new LinkedHashSet<>();
 
     /** The puts that have left after the commit, outside of the last batch. Each fails if it has met an outage. */
@@ -88,16 +88,16 @@ public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches 
     }
 
     public ChangeSet() {
-        this(new Announcements());
+        this(new WriteIntents());
     }
 
-    private ChangeSet(Announcements announcements) {
-        this.announcements = announcements;
+    private ChangeSet(WriteIntents intents) {
+        this.intents = intents;
     }
 
     /** Returns a set that removes its local values from all instances before the commit, and keeps them out until its end. */
     public static ChangeSet blocking() {
-        return new ChangeSet(new Announcements(true));
+        return new ChangeSet(new WriteIntents(true));
     }
 
     static ChangeSet of(CacheTransaction transaction) {
@@ -368,7 +368,7 @@ public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches 
         var caches = new ArrayList<CacheState>();
         unsent.forEach(change -> caches.add(change.cache));
         due.forEach(change -> caches.add(change.cache()));
-        var sent = Delivery.first(unsent, due, announcements);
+        var sent = Delivery.first(unsent, due, intents);
         synchronized (this) {
             commitWait = commitWait.and(sent, caches);
             return commitWait;
@@ -456,7 +456,7 @@ public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches 
      * <ul>
      *   <li>The outcome is unknown, so the database can have committed later.
      *   <li>The transaction has changed a further key, from whose old value the reader has rebuilt the entry.
-     *   <li>An announcement is open. If it ended before the eviction, the reader could rebuild an announced key from the old value.
+     *   <li>A write intent is open. If it ended before the eviction, the reader could rebuild an announced key from the old value.
      *   <li>An outer transaction is open. It repeats the eviction at its own end.
      * </ul>
      */
@@ -477,7 +477,7 @@ public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches 
             endPrivateState();
             boolean isComplete = outcome == Outcome.COMMITTED
                     && keys() + latePuts.size() <= 1
-                    && announcements.isEmpty()
+                    && intents.isEmpty()
                     && changes.values().stream().allMatch(CacheChange::followsCommit);
             due = isComplete ? List.of() : List.copyOf(changes.values());
         }
@@ -514,15 +514,15 @@ public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches 
 
     /** A change whose caller does not wait for it any more leaves its failure to the policy. */
     private CompletionStage<?> sendLast(List<CacheChange> due) {
-        Announcements ended;
+        WriteIntents ended;
         CommitWait announcing;
         CompletionStage<?> puts;
         synchronized (this) {
             puts = due.isEmpty() ? Stages.DONE : Stages.all(latePuts, put -> put);
             latePuts.clear();
-            ended = announcements;
+            ended = intents;
             announcing = commitWait;
-            announcements = ended.next();
+            intents = ended.next();
             commitWait = CommitWait.NONE;
             hasAnnounced = false;
             planned.clear();
@@ -539,7 +539,7 @@ public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches 
     /** Makes a large set fit into one batch, by clearing the caches that may lose entries and have no puts. */
     private void shrink() {
         if (changes.size() <= Batches.EVICTIONS_MAX
-                || (changes.size() <= Relay.KEYS_MAX
+                || (changes.size() <= Backplane.KEYS_MAX
                         && changes.values().stream().allMatch(CacheChange::isRelayed))) {
             return;
         }

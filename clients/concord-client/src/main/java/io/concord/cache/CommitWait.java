@@ -11,21 +11,21 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One transaction's wait, before its commit, until the cluster knows which keys the transaction will evict. Those messages are its
- * {@link Announcements}. Immutable.
+ * {@link WriteIntents}. Immutable.
  */
 record CommitWait(CompletionStage<?> arrived, @Nullable CacheState strictest) {
     static final CommitWait NONE = new CommitWait(Stages.DONE, null);
 
-    /** By then, the leader has taken a silent writer for dead, and has carried out or repeated its announcements. */
+    /** By then, the leader has taken a silent writer for dead, and has carried out or repeated its write intents. */
     private static final long TAKEN_FOR_DEAD_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    /** Adds an announcement of these caches. */
-    CommitWait and(CompletionStage<?> announcement, List<CacheState> caches) {
+    /** Adds a write intent of these caches. */
+    CommitWait and(CompletionStage<?> intent, List<CacheState> caches) {
         var strict = strictest;
         for (var cache : caches) {
             strict = strict == null || cache.availability.rollsBack() ? cache : strict;
         }
-        var guarded = strict == null ? announcement : strict.availability.guarded(announcement);
+        var guarded = strict == null ? intent : strict.availability.guarded(intent);
         return new CommitWait(
                 CompletableFuture.allOf(arrived.toCompletableFuture(), guarded.toCompletableFuture()), strict);
     }
@@ -49,7 +49,7 @@ record CommitWait(CompletionStage<?> arrived, @Nullable CacheState strictest) {
     }
 
     /**
-     * Delays the end of a transaction with {@code on-unavailable=rollback} whose evictions fail after the announcement, until the leader has
+     * Delays the end of a transaction with {@code on-unavailable=rollback} whose evictions fail after the write intent, until the leader has
      * evicted in its place. A refused token fails them at once.
      */
     CompletionStage<?> afterCommit(Collection<CompletionStage<Boolean>> evictions) {

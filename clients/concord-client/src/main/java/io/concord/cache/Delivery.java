@@ -1,7 +1,7 @@
 package io.concord.cache;
 
 import io.concord.cache.adapter.Availability;
-import io.concord.cache.backend.Relay;
+import io.concord.cache.backend.Backplane;
 import io.concord.cache.backend.Scope;
 import io.concord.cache.backend.Stages;
 import io.concord.jcache.api.Outage;
@@ -21,43 +21,43 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sends a group of cache changes to the cluster: one batch of evictions, and then the values of the puts. A cache whose evictions bypass the
- * Raft log is <i>relayed</i>. Before a commit, its changes are only announced, see {@link Announcements}.
+ * Raft log is <i>relayed</i>. Before a commit, its changes are only announced, see {@link WriteIntents}.
  */
 final class Delivery {
     private final List<CacheChange> changes;
     private final boolean isLast;
-    private final Announcements announcements;
+    private final WriteIntents intents;
     private final Map<CacheChange, Throwable> failures = new ConcurrentHashMap<>();
     private final Map<CacheChange, Boolean> found = new ConcurrentHashMap<>();
     private final Set<CacheChange> announced = ConcurrentHashMap.newKeySet();
 
-    private Delivery(List<CacheChange> changes, boolean isLast, Announcements announcements) {
+    private Delivery(List<CacheChange> changes, boolean isLast, WriteIntents intents) {
         this.changes = changes;
         this.isLast = isLast;
-        this.announcements = announcements;
+        this.intents = intents;
     }
 
     /** Sends changes that no transaction has announced. */
     static void now(List<CacheChange> changes) {
-        last(changes, new Announcements(), Stages.DONE, Stages.DONE);
+        last(changes, new WriteIntents(), Stages.DONE, Stages.DONE);
     }
 
     /**
-     * Sends changes and ends the announcements. Returns the end of each change. This instance's reads of the entries wait until then.
+     * Sends changes and ends the write intents. Returns the end of each change. This instance's reads of the entries wait until then.
      *
-     * @param announcing an announcement that the commit has not waited for. Its timeout also ends the changes, so that the two do not add up
+     * @param announcing a write intent that the commit has not waited for. Its timeout also ends the changes, so that the two do not add up
      * @param earlier the writes that must end first
      */
     static Map<CacheChange, CompletionStage<Boolean>> last(
             List<CacheChange> changes,
-            Announcements announcements,
+            WriteIntents intents,
             CompletionStage<?> announcing,
             CompletionStage<?> earlier) {
-        var delivery = new Delivery(CacheChange.postponeInOutage(changes), true, announcements);
+        var delivery = new Delivery(CacheChange.postponeInOutage(changes), true, intents);
         var free = delivery.whenFree().thenCompose(ready -> earlier);
         return delivery.start(() -> delivery.untilOutage(
                 announcing,
-                free.thenCompose(ready -> delivery.evict(1)).whenComplete((done, failure) -> announcements.endRest())));
+                free.thenCompose(ready -> delivery.evict(1)).whenComplete((done, failure) -> intents.endRest())));
     }
 
     private CompletionStage<Boolean> untilOutage(CompletionStage<?> announcing, CompletionStage<Boolean> evicted) {
@@ -80,8 +80,8 @@ final class Delivery {
      * @param planned further changes that follow the commit
      * @return completes when the commit may begin; fails in an outage
      */
-    static CompletionStage<?> first(List<CacheChange> changes, List<Planned> planned, Announcements announcements) {
-        var delivery = new Delivery(CacheChange.postponeInOutage(changes), false, announcements);
+    static CompletionStage<?> first(List<CacheChange> changes, List<Planned> planned, WriteIntents intents) {
+        var delivery = new Delivery(CacheChange.postponeInOutage(changes), false, intents);
         boolean mustRollBack =
                 changes.stream().anyMatch(change -> change.cache.availability.rollsBack() && change.hasFailed())
                         || planned.stream()
@@ -106,9 +106,9 @@ final class Delivery {
         return done;
     }
 
-    /** An announcement matters only if this instance dies. So a change that tolerates outages does not hold up its commit for long. */
+    /** A write intent matters only if this instance dies. So a change that tolerates outages does not hold up its commit for long. */
     private void limitWaits(CompletionStage<?> sent) {
-        if (announcements.blocks() || sent.toCompletableFuture().isDone()) {
+        if (intents.blocks() || sent.toCompletableFuture().isDone()) {
             return;
         }
         var tolerant = changes.stream()
@@ -142,26 +142,26 @@ final class Delivery {
         return true;
     }
 
-    /** An announcement writes nothing, so no read waits for it. The transaction's end evicts, even after a failure. */
+    /** A write intent writes nothing, so no read waits for it. The transaction's end evicts, even after a failure. */
     private CompletionStage<?> announceOnly(List<Planned> planned) {
         for (var change : changes) {
             change.sent();
             change.cache.forget(change.scope);
         }
-        return sendAnnouncements(planned).whenComplete((arrived, failure) -> {
+        return sendWriteIntents(planned).whenComplete((arrived, failure) -> {
             noteOutage(planned, failure);
             changes.forEach(change -> change.answered(false, failure));
         });
     }
 
-    /** After an announcement has timed out, the evictions do not wait again. */
+    /** After a write intent has timed out, the evictions do not wait again. */
     private void noteOutage(List<Planned> planned, @Nullable Throwable failure) {
         planned.forEach(one -> one.cache().availability.note(failure));
         changes.forEach(change -> change.cache.availability.note(failure));
     }
 
-    private CompletionStage<?> sendAnnouncements(List<Planned> planned) {
-        var all = new ArrayList<Relay.PlannedEviction>();
+    private CompletionStage<?> sendWriteIntents(List<Planned> planned) {
+        var all = new ArrayList<Backplane.PlannedEviction>();
         for (var change : changes) {
             if (change.isRelayed()) {
                 announced.add(change);
@@ -169,17 +169,17 @@ final class Delivery {
             }
         }
         for (var one : planned) {
-            all.add(new Relay.PlannedEviction(one.cache().store, one.scope(), one.isCertain()));
+            all.add(new Backplane.PlannedEviction(one.cache().store, one.scope(), one.isCertain()));
         }
-        return announcements.addBeforeCommit(all);
+        return intents.addBeforeCommit(all);
     }
 
-    /** A change that follows a commit, see {@link Relay.PlannedEviction}. */
+    /** A change that follows a commit, see {@link Backplane.PlannedEviction}. */
     record Planned(CacheState cache, Scope scope, boolean isCertain) {}
 
     /** A batch does not keep the connection's order for each entry. Call this before the changes count as under way. */
     private CompletionStage<?> whenFree() {
-        return changes.size() == 1 && announcements.isEmpty()
+        return changes.size() == 1 && intents.isEmpty()
                 ? Stages.DONE
                 : Stages.all(changes, change -> change.cache.whenFree(change.scope, change.isOrdered()));
     }
@@ -189,7 +189,7 @@ final class Delivery {
                 Stages.all(changes, change -> change.cache.store.whenRouted()),
                 Stages.all(planned, one -> one.cache().store.whenRouted()));
         return routed.thenCompose(known -> {
-            var sent = sendAnnouncements(planned);
+            var sent = sendWriteIntents(planned);
             return announced.size() == changes.size()
                     ? sent.thenApply(done -> true)
                     : free.thenCompose(ready -> evict(1)).thenCombine(sent, (evicted, done) -> true);
@@ -214,7 +214,7 @@ final class Delivery {
 
     private CompletionStage<Boolean> evict(int attempt) {
         var evictions = evictions();
-        var sent = isLast ? Batches.send(evictions, announcements) : Batches.throughLog(evictions);
+        var sent = isLast ? Batches.send(evictions, intents) : Batches.throughLog(evictions);
         return sent.thenCompose(whole -> {
             if (failures.values().stream().anyMatch(Outage::isTemporary)) {
                 // A reader may rebuild an evicted entry from one whose eviction has failed.

@@ -186,11 +186,11 @@ public final class EvictionRetries {
                             }
                         })))
                 .toList();
-        var announcements = new Announcements();
+        var intents = new WriteIntents();
         return rest.isEmpty()
                 ? Stages.DONE
-                : Batches.send(evictions, announcements)
-                        .whenComplete((whole, failure) -> announcements.endRest())
+                : Batches.send(evictions, intents)
+                        .whenComplete((whole, failure) -> intents.endRest())
                         .thenCompose(whole -> failed.get() == null
                                 ? sendRest(whole && areAll)
                                 : CompletableFuture.failedFuture(failed.get()));

@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the single and bulk loads of one cache, so that one caller loads a missing value for all. For shared values, a {@link Claim} chooses
+ * Runs the single and bulk loads of one cache, so that one caller loads a missing value for all. For shared values, a {@link LoadLock} chooses
  * that caller. Callers of the same instance wait for its load, and those of other instances poll. Without claims, each instance loads once.
  */
 final class Loads {

@@ -3,7 +3,7 @@ package io.concord.cache;
 import io.concord.cache.backend.Backend;
 import io.concord.cache.backend.Backend.EntrySlot;
 import io.concord.cache.backend.Scope;
-import io.concord.jcache.codec.ScalarKeys;
+import io.concord.cache.codec.keys.ScalarKeys;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;

@@ -1,6 +1,6 @@
 package io.concord.jcache;
 
-import io.concord.cache.CacheEngine;
+import io.concord.cache.EngineCacheFactory;
 import io.concord.cache.EngineParts;
 import io.concord.cache.adapter.FailurePolicy;
 import io.concord.cache.adapter.FrameworkSettings;
@@ -49,7 +49,7 @@ import org.jspecify.annotations.Nullable;
 /** A cache whose entries are stored in a namespace of the cluster. */
 sealed class ClusteredCache<K, V> extends SynchronousCache<K, V> implements ConcordCache<K, V> permits LocalJCache {
     final ConcordCacheManager manager;
-    final CacheEngine engine;
+    final EngineCacheFactory engine;
 
     /** Null unless the application has built this cache without a framework. */
     volatile @Nullable PlainDirectCache direct;
@@ -57,7 +57,7 @@ sealed class ClusteredCache<K, V> extends SynchronousCache<K, V> implements Conc
     ClusteredCache(ConcordCacheManager manager, OpenCache<K, V> open) {
         super(open);
         this.manager = manager;
-        this.engine = new CacheEngine(
+        this.engine = new EngineCacheFactory(
                 this,
                 open.wiring().entries(),
                 open.settings(),
@@ -374,7 +374,7 @@ sealed class ClusteredCache<K, V> extends SynchronousCache<K, V> implements Conc
         }
         var listeners = open.configuration().copy().getCacheEntryListenerConfigurations();
         if (engine.hasLocalValues() && listeners.iterator().hasNext()) {
-            System.getLogger(CacheEngine.class.getName())
+            System.getLogger(EngineCacheFactory.class.getName())
                     .log(System.Logger.Level.WARNING, CacheListeners.unheard(getName()));
         }
         return opened;

@@ -2,12 +2,12 @@ package io.concord.jcache;
 
 import io.concord.cache.adapter.FrameworkSettings;
 import io.concord.cache.cluster.Exceptions;
+import io.concord.cache.codec.Codecs;
+import io.concord.cache.codec.filter.SerialSettings;
 import io.concord.cache.setup.CacheSources;
 import io.concord.cache.setup.SetupResolver;
 import io.concord.cache.statistics.Reporter;
 import io.concord.jcache.api.InvalidSettingsException;
-import io.concord.jcache.codec.Codecs;
-import io.concord.jcache.codec.SerialSettings;
 import io.concord.jcache.foreign.EhcacheFile;
 import io.concord.jcache.foreign.ForeignUri;
 import io.concord.settings.CacheOptions;

@@ -16,6 +16,8 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
+import java.util.List;
+import java.util.stream.Stream;
 import javax.cache.CacheException;
 import javax.cache.integration.CacheWriterException;
 import org.junit.jupiter.api.Test;
@@ -119,7 +121,7 @@ class ClientArchitectureTest {
                 .check(CLIENT);
     }
 
-    /** Two packages of the provider are below the engine: the names of the API are released, and those of the codec are stored. */
+    /** Two packages of the provider are below the engine: the names of the API are released, and those of {@code jcache.codec} are stored. */
     @Test
     void calls_go_from_the_adapters_through_the_engine_to_local_or_shared_values() {
         layeredArchitecture()
@@ -151,12 +153,51 @@ class ClientArchitectureTest {
     }
 
     @Test
+    void each_layer_of_the_codec_uses_only_the_layers_below_it() {
+        var layers = List.of("text", "reflect", "filter", "serial", "keys", "values");
+        for (int i = 0; i < layers.size(); i++) {
+            var allowed = Stream.concat(
+                    Stream.of("io.concord.jcache.api", "io.concord.jcache.codec"),
+                    layers.subList(0, i + 1).stream().map("io.concord.cache.codec."::concat));
+            noClasses()
+                    .that()
+                    .resideInAPackage("io.concord.cache.codec." + layers.get(i))
+                    .should()
+                    .dependOnClassesThat(resideInAnyPackage("io.concord.cache..", "io.concord.jcache..")
+                            .and(not(resideInAnyPackage(allowed.toArray(String[]::new)))))
+                    .check(CLIENT);
+        }
+    }
+
+    @Test
+    void only_the_classes_with_stored_names_remain_in_the_codec_of_jcache() {
+        classes()
+                .that()
+                .resideInAPackage("io.concord.jcache.codec")
+                .should()
+                .haveNameMatching(
+                        ".*\\.(Elements|FieldsMark|Labelled|NullValues|OptionalForm|UnpagedForm|package-info)(\\$.*)?")
+                .check(CLIENT);
+    }
+
+    @Test
+    void the_warnings_cannot_reach_the_values_of_a_cache() {
+        noClasses()
+                .that()
+                .resideInAPackage("io.concord.cache.diagnostics")
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage("..cache.local..", "..cache.shared", "..cache.cluster", "..cache.near")
+                .check(CLIENT);
+    }
+
+    @Test
     void the_rules_of_the_engine_reach_local_and_shared_values_only_through_the_switch() {
         noClasses()
                 .that()
                 .resideInAPackage("io.concord.cache")
                 .and()
-                .haveNameNotMatching(".*\\.(CacheEngine|EngineParts|ValueSwitch)")
+                .haveNameNotMatching(".*\\.(EngineCacheFactory|EngineParts|ValueSwitch)")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("io.concord.cache.local..", "io.concord.cache.shared")

@@ -1,9 +1,9 @@
 package io.concord.jcache;
 
+import io.concord.cache.codec.Codecs;
+import io.concord.cache.codec.filter.SerialSettings;
 import io.concord.cache.local.LocalConnection;
 import io.concord.jcache.api.ConcordCaches;
-import io.concord.jcache.codec.Codecs;
-import io.concord.jcache.codec.SerialSettings;
 import io.concord.jcache.foreign.EhcacheFile;
 import io.concord.settings.ClientSettings;
 import io.concord.transport.StoreConnection;

@@ -36,7 +36,7 @@ final class LoadJudge implements AutoCloseable {
         this(bean, Stream.generate(LoadJudge::recommended).limit(INSTANCES).toList(), recommended(), calls -> {});
     }
 
-    /** Begins each request only after the writer's announcements have ended. */
+    /** Begins each request only after the writer's write intents have ended. */
     LoadJudge(Class<?> bean, Fleet fleet) {
         this(
                 bean,

@@ -94,7 +94,7 @@ final class Run {
                 application.caller);
     }
 
-    /** Returns a step for the end of each request, which waits until the announcements of the fleet's writer have ended. */
+    /** Returns a step for the end of each request, which waits until the write intents of the fleet's writer have ended. */
     static Consumer<List<Seen>> awaitingWriterOf(Fleet fleet) {
         return calls -> {
             if (calls.get(0).request().instance() == Fleet.WRITER) {

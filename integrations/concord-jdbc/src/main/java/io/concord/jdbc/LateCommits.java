@@ -63,7 +63,7 @@ final class LateCommits implements AutoCloseable {
         timer.schedule(task, millis, TimeUnit.MILLISECONDS);
     }
 
-    /** Returns the eviction that ends the announcement. */
+    /** Returns the eviction that ends the write intent. */
     private Runnable announce(Write write) {
         try {
             return lists.commit(write.tables(), write.unlisted(), true);
@@ -77,7 +77,7 @@ final class LateCommits implements AutoCloseable {
         lists.commit(write.tables(), write.unlisted(), false).run();
     }
 
-    /** Leaves announcements open, so that the leader repeats the evictions for this instance. */
+    /** Leaves write intents open, so that the leader repeats the evictions for this instance. */
     @Override
     public void close() {
         timer.shutdownNow();

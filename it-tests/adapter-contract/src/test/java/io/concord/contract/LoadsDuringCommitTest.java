@@ -76,7 +76,7 @@ class LoadsDuringCommitTest {
         return new CallContext.Fixed(transaction, OptionalLong.of(System.nanoTime()), Object.class, false, false);
     }
 
-    /** Returns when all instances have the announcement, because they confirm a later eviction. */
+    /** Returns when all instances have the write intent, because they confirm a later eviction. */
     private void beginCommit(EngineCache writer) {
         writer.in(within(update)).expectChange(KEY, true);
         update.beforeCommit();
@@ -104,7 +104,7 @@ class LoadsDuringCommitTest {
         var writer = open(kind.preset());
         beginCommit(writer);
         var first = startFirstLoad(() -> reader.read(KEY));
-        // A far writer can return before its announcement ends. A shared key has no announcement.
+        // A far writer can return before its write intent ends. A shared key has no write intent.
         row = kind.isLocal() ? "new" : "old";
 
         var later = callers.start(10, () -> reader.read(KEY));

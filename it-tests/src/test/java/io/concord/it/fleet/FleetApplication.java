@@ -55,7 +55,7 @@ public final class FleetApplication {
         EXCUSE_WRITES,
         /** Sends a clear, more transactions than a pool has connections, and many other writes at once. */
         BURST,
-        /** Commits so often that the transactions share an announcement, until the end of the fault. */
+        /** Commits so often that the transactions share a write intent, until the end of the fault. */
         BE_BUSY,
         /** Puts large values under one key, until the end of the fault. */
         PUBLISH,

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.concord.it.BesideSharedCluster;
-import io.concord.jcache.codec.Codecs;
-import io.concord.jcache.codec.MethodClasses;
-import io.concord.jcache.codec.SerialSettings;
-import io.concord.jcache.codec.ValueCodec;
+import io.concord.cache.codec.Codecs;
+import io.concord.cache.codec.filter.MethodClasses;
+import io.concord.cache.codec.filter.SerialSettings;
+import io.concord.cache.codec.values.ValueCodec;
 import jakarta.persistence.Basic;
 import jakarta.persistence.ElementCollection;
 import jakarta.persistence.Entity;

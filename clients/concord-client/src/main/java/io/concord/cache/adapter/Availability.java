@@ -37,7 +37,7 @@ public final class Availability {
 
     /** The cluster as this cache sees it. With {@code on-unavailable=fail}, each call waits for its own request in every state. */
     public enum State {
-        /** Reads and announcements wait for half a second. Changes wait for their answer. */
+        /** Reads and write intents wait for half a second. Changes wait for their answer. */
         AVAILABLE,
         /** A request has exceeded that half second, and is still under way. Only changes wait for it. */
         LATE,

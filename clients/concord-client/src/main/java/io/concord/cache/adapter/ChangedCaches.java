@@ -18,7 +18,7 @@ public interface ChangedCaches {
 
     /**
      * Announces the changes, and completes when the database may commit. With {@code on-unavailable=rollback}, it fails unless the cluster has
-     * the announcement. Otherwise it completes within half a second, because the transaction holds its connection and its locks.
+     * the write intent. Otherwise it completes within half a second, because the transaction holds its connection and its locks.
      */
     CompletionStage<?> whenCommittable();
 

@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /** The interface through which the engine reaches one cache's entries, the cluster and the clock. No method blocks. */
-public interface Backend extends Relay.Store {
+public interface Backend extends Backplane.Store {
     /** Returns the name of the cache, for messages. */
     default String name() {
         return "";
@@ -38,7 +38,7 @@ public interface Backend extends Relay.Store {
     /** Counts a read that has not asked the cluster, because of an outage. */
     default void skipped() {}
 
-    /** Like {@link #whenOpen}, but also waits until {@link #relay} is current. Fails in an outage. */
+    /** Like {@link #whenOpen}, but also waits until {@link #backplane} is current. Fails in an outage. */
     default CompletionStage<?> whenRouted() {
         return Stages.DONE;
     }

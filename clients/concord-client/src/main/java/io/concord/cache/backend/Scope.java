@@ -1,7 +1,7 @@
 package io.concord.cache.backend;
 
+import io.concord.cache.codec.keys.LocalKeys;
 import io.concord.core.model.Key;
-import io.concord.jcache.codec.LocalKeys;
 import org.jspecify.annotations.Nullable;
 
 /** The entries that a change concerns. */

@@ -1,12 +1,12 @@
 package io.concord.cache.cluster;
 
+import io.concord.cache.codec.reflect.Immutables;
+import io.concord.cache.codec.values.Templates;
 import io.concord.cache.near.LocalCopies;
 import io.concord.cache.statistics.CacheStatistics;
 import io.concord.core.model.Entry;
 import io.concord.core.model.Key;
 import io.concord.core.protocol.client.CacheCounts.Count;
-import io.concord.jcache.codec.Immutables;
-import io.concord.jcache.codec.Templates;
 import java.lang.reflect.Type;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;

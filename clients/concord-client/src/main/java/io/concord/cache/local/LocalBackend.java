@@ -5,13 +5,15 @@ import static io.concord.core.operation.Invalidated.Slot.NO_DIGEST;
 import io.concord.cache.backend.AccessLists;
 import io.concord.cache.backend.Backend;
 import io.concord.cache.backend.Backend.Put;
+import io.concord.cache.backend.Backplane;
 import io.concord.cache.backend.Caller;
 import io.concord.cache.backend.OwnWrites;
 import io.concord.cache.backend.RefreshClaim;
-import io.concord.cache.backend.Relay;
 import io.concord.cache.backend.Retention;
 import io.concord.cache.backend.Scope;
 import io.concord.cache.cluster.ClusterBackend;
+import io.concord.cache.codec.keys.LocalKeys;
+import io.concord.cache.diagnostics.MisuseListener;
 import io.concord.cache.local.sending.NoticeSource;
 import io.concord.cache.local.sending.OwnChange;
 import io.concord.cache.local.values.CacheCursor;
@@ -20,6 +22,7 @@ import io.concord.cache.local.values.LeasedValues;
 import io.concord.cache.local.values.LocalEntry;
 import io.concord.cache.local.values.LocalMap;
 import io.concord.cache.objects.HeapSize;
+import io.concord.cache.objects.WeighedValue;
 import io.concord.cache.setup.CacheSetup;
 import io.concord.cache.setup.ExpiryRules;
 import io.concord.cache.statistics.CacheStatistics;
@@ -29,7 +32,6 @@ import io.concord.core.model.Tags;
 import io.concord.core.operation.Subscribe;
 import io.concord.core.protocol.client.CacheCounts.Count;
 import io.concord.jcache.api.DropReason;
-import io.concord.jcache.codec.LocalKeys;
 import io.concord.settings.CacheSetting;
 import io.concord.settings.SettingValue;
 import io.concord.transport.StoreConnection;
@@ -58,7 +60,6 @@ import org.jspecify.annotations.Nullable;
  * the leader passes on without the Raft log. Otherwise they are those of the shared cache, which the cluster reports to all instances.
  */
 public final class LocalBackend implements Backend, NoticeSource {
-    public final StateWatch stateWatch = new StateWatch(this);
     final ClusterBackend cluster;
     final Subscription subscription;
     final LeasedValues cache;
@@ -68,7 +69,7 @@ public final class LocalBackend implements Backend, NoticeSource {
 
     final AtomicLong changes = new AtomicLong();
     final KeyVersions versions;
-    final MutualEvictions mutualEvictions;
+    final MisuseListener misuse;
     final Lifetimes lifetimes;
     private final StoreConnection connection;
     private final CacheStatistics statistics;
@@ -106,26 +107,7 @@ public final class LocalBackend implements Backend, NoticeSource {
                         : 0;
         this.servesStale = servesStale;
         this.staleNanosMax = Lifetimes.nanos(setup.get(CacheSetting.STALE_MAX_AGE));
-        this.mutualEvictions = new MutualEvictions(times.expiry(), cache.changed, this::warnOfMutualEvictions);
-        cache.signs.reportTo(stateWatch::warn);
-    }
-
-    private void warnOfMutualEvictions(boolean isByRefresh, String reason) {
-        if (cache.hasWarned(StateWatch.FACT)) {
-            return;
-        }
-        var calls = isByRefresh ? "refresh" : "get and put";
-        cluster.activity().problem("the instances evict each other with " + calls + "; see the application's log");
-        if (isByRefresh) {
-            cache.warnOnce(
-                    "refreshes a key again and again, and each refresh evicts it in the other instances",
-                    reason + ". Call refresh only after a change, and use refreshAfterWrite to reload on a schedule");
-        } else {
-            cache.warnOnce(
-                    "loads a key again and again with get and put, and each put evicts it in the other instances",
-                    reason + ". Load with @Cacheable or get(key, loader), or set put-after-miss=load for this cache. "
-                            + stateWatch.remedy());
-        }
+        this.misuse = new MisuseListener(new WatchedBackend(this), times.expiry());
     }
 
     /** Returns false while the cluster is too old, so that the values are shared. */
@@ -279,9 +261,15 @@ public final class LocalBackend implements Backend, NoticeSource {
         return key.isUnchanged() && store(entry.weighing(value.weight()), replacing, now);
     }
 
+    /** Returns whether a stored value has the digest of a put now. The application may have changed the object. */
     private boolean matches(LocalEntry entry, long digest) {
-        return mutualEvictions.matches(
-                name(entry, entry.key()), new WeighedValue(entry.value(), entry.tags(), 0), digest);
+        var name = name(entry, entry.key());
+        boolean isIntact = new WeighedValue(entry.value(), entry.tags(), 0)
+                        .withDigest(name)
+                        .outlastedDigest()
+                == digest;
+        misuse.compared(name, isIntact);
+        return isIntact;
     }
 
     /**
@@ -386,7 +374,7 @@ public final class LocalBackend implements Backend, NoticeSource {
     public void dropLocally(Scope scope) {
         if (scope instanceof Scope.One one) {
             if (subscription.isRelayed() && isLeased()) {
-                subscription.all.notifier.invalidateHere(cache, one.name().fingerprint());
+                subscription.all.publisher.invalidateHere(cache, one.name().fingerprint());
             }
             cache.drop(one.name().fingerprint(), DropReason.ROLLBACK);
         } else {
@@ -410,7 +398,7 @@ public final class LocalBackend implements Backend, NoticeSource {
         return subscription.isOpen() && cache.cursor.leftovers.entries();
     }
 
-    /** Returns whether a load of a row must look at the marks. Otherwise all writers send announcements. */
+    /** Returns whether a load of a row must look at the marks. Otherwise all writers send write intents. */
     public boolean mayHaveMarks() {
         return cache.cursor.leftovers.marks();
     }
@@ -527,9 +515,9 @@ public final class LocalBackend implements Backend, NoticeSource {
     /** Evicts for the application, and counts that. Completes with whether there was a shared entry. */
     CompletionStage<Boolean> remove(Scope scope, Supplier<CompletionStage<Boolean>> throughLog) {
         if (scope instanceof Scope.One one) {
-            mutualEvictions.evicted(one.name().fingerprint());
+            misuse.evicted(one.name().fingerprint());
         } else {
-            mutualEvictions.cleared();
+            misuse.cleared();
         }
         LongFunction<Boolean> counted = stamp -> {
             cluster.activity().add(scope instanceof Scope.One ? Count.REMOVED : Count.CLEARS, 1);
@@ -572,8 +560,8 @@ public final class LocalBackend implements Backend, NoticeSource {
     }
 
     @Override
-    public @Nullable Relay relay() {
-        return subscription.isRelayed() ? subscription.all.notifier : null;
+    public @Nullable Backplane backplane() {
+        return subscription.isRelayed() ? subscription.all.publisher : null;
     }
 
     @Override

@@ -2,8 +2,8 @@ package io.concord.cache.local;
 
 import io.concord.cache.backend.OwnWrites;
 import io.concord.cache.cluster.Stamps;
+import io.concord.cache.local.sending.InvalidationPublisher;
 import io.concord.cache.local.sending.NoticeKeys;
-import io.concord.cache.local.sending.Notifier;
 import io.concord.cache.local.sending.Outbox;
 import io.concord.cache.local.subscription.CatchUp;
 import io.concord.cache.local.subscription.Subscriber;
@@ -44,7 +44,7 @@ public final class LocalConnection implements Stamps.LocalValues, AutoCloseable 
 
     final Subscriber subscriber;
     final CatchUp catchUp;
-    final Notifier notifier;
+    final InvalidationPublisher publisher;
     private final StoreConnection connection;
     private final Timer timer;
     private final Outbox outbox;
@@ -93,7 +93,7 @@ public final class LocalConnection implements Stamps.LocalValues, AutoCloseable 
         });
         this.catchUp = new CatchUp(subscriber, timer);
         this.outbox = new Outbox(subscriber, catchUp, timer);
-        this.notifier = new Notifier(subscriber, outbox, timer, safeguards);
+        this.publisher = new InvalidationPublisher(subscriber, outbox, timer, safeguards);
         this.upgradeCheckNanos = new AtomicLong(connection.nanoTime() + UPGRADE_CHECK_NANOS);
         connection.onNewCluster(() -> subscriber.restart(subscriber.state(), true, false));
     }
@@ -182,7 +182,7 @@ public final class LocalConnection implements Stamps.LocalValues, AutoCloseable 
         long newest = subscriber.term();
         if (term.getAndSet(newest) != newest) {
             outbox.follow(newest);
-            notifier.repeatAnnouncements();
+            publisher.repeatWriteIntents();
         }
         long present = subscriber.recovery();
         if (recovery.getAndSet(present) != present && present != 0) {
@@ -196,11 +196,11 @@ public final class LocalConnection implements Stamps.LocalValues, AutoCloseable 
         }
     }
 
-    /** Names the caches that the leader must clear if this instance vanishes. An announcement that ends at once drops no value. */
+    /** Names the caches that the leader must clear if this instance vanishes. A write intent that ends at once drops no value. */
     private void reportChanged(List<LeasedValues> caches) {
         var onCrash = new NoticeKeys();
         caches.forEach(cache -> onCrash.add(cache, List.of()));
-        notifier.end(notifier.beginShared(onCrash));
+        publisher.end(publisher.beginShared(onCrash));
     }
 
     /** A recovery also waits for a subscriber that has left since its beginning, and would clear its caches. */
@@ -223,7 +223,7 @@ public final class LocalConnection implements Stamps.LocalValues, AutoCloseable 
         var delivered = isOffline
                 ? CompletableFuture.failedFuture(new IllegalStateException("the outage has not ended here"))
                 : CompletableFuture.allOf(Stream.concat(
-                                Stream.of(notifier.repeatAnnouncements()),
+                                Stream.of(publisher.repeatWriteIntents()),
                                 all.stream()
                                         .filter(writer -> !writer.isSettled())
                                         .map(OwnWrites::flush))
@@ -271,7 +271,7 @@ public final class LocalConnection implements Stamps.LocalValues, AutoCloseable 
         long patienceMillis = Math.max(
                 Subscribe.LEASE_MILLIS,
                 2 * Subscribe.LEASE_MILLIS - TimeUnit.NANOSECONDS.toMillis(subscriber.unservedNanos()));
-        notifier.close();
+        publisher.close();
 
         subscriber.step(now -> {
             underLock.run();
@@ -283,7 +283,7 @@ public final class LocalConnection implements Stamps.LocalValues, AutoCloseable 
         ended.completeOnTimeout(false, patienceMillis, TimeUnit.MILLISECONDS).join();
     }
 
-    /** The leader would take an announcement without an end for that of a dead writer. */
+    /** The leader would take a write intent without an end for that of a dead writer. */
     private void completeWhenIdle(CompletableFuture<Boolean> ended) {
         if (outbox.isIdle() || ended.isDone()) {
             ended.complete(true);

@@ -1,5 +1,6 @@
 package io.concord.cache.local;
 
+import io.concord.cache.codec.keys.LongKeys;
 import io.concord.cache.local.values.LocalEntry;
 import io.concord.cache.objects.LiveObjects;
 import io.concord.cache.statistics.CacheActivity;
@@ -15,7 +16,6 @@ import io.concord.core.protocol.readable.ReadableKey;
 import io.concord.core.protocol.readable.Structure;
 import io.concord.jcache.api.DerivedValue;
 import io.concord.jcache.codec.Labelled;
-import io.concord.jcache.codec.LongKeys;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -7,6 +7,7 @@ import io.concord.cache.backend.Caller;
 import io.concord.cache.backend.OwnWrites;
 import io.concord.cache.backend.Scope;
 import io.concord.cache.backend.ValueStore;
+import io.concord.cache.codec.keys.LocalKeys;
 import io.concord.cache.local.values.LeasedValues;
 import io.concord.cache.local.values.LocalEntry;
 import io.concord.cache.local.values.LocalMap;
@@ -14,7 +15,6 @@ import io.concord.cache.statistics.CacheStatistics;
 import io.concord.core.model.Key;
 import io.concord.jcache.api.CallContext;
 import io.concord.jcache.api.LocalState;
-import io.concord.jcache.codec.LocalKeys;
 import io.concord.transport.StoreConnection;
 import java.util.List;
 import java.util.Optional;
@@ -134,12 +134,12 @@ public final class LocalValues implements ValueStore, LocalHits {
 
     @Override
     public void missedDirectly(Object key) {
-        entries.stateWatch.missed(key);
+        entries.misuse.missed(key);
     }
 
     @Override
     public void returned(Object key, @Nullable Object result, long stamp) {
-        entries.stateWatch.returned(key, result, stamp, writes.policy());
+        entries.misuse.returned(key, result, stamp, writes.policy());
     }
 
     @Override

@@ -54,7 +54,7 @@ public record MapAccess(LocalBackend entries) implements LocalEntries {
 
     @Override
     public void noteRefresh(Object key) {
-        entries.mutualEvictions.refreshing(entries.named(key));
+        entries.misuse.refreshing(entries.named(key));
     }
 
     @Override
@@ -147,16 +147,16 @@ public record MapAccess(LocalBackend entries) implements LocalEntries {
 
     @Override
     public void warnOfCounter() {
-        entries.stateWatch.warnOfCounter();
+        entries.misuse.warnOfCounter();
     }
 
     @Override
     public void warnOfAcl() {
-        entries.stateWatch.warnOfAcl();
+        entries.misuse.warnOfAcl();
     }
 
     @Override
     public String remedyForState() {
-        return entries.stateWatch.remedy();
+        return entries.misuse.remedyForState();
     }
 }

@@ -172,10 +172,10 @@ public final class Subscription implements AutoCloseable {
             OwnChange change, LongFunction<CompletionStage<T>> noticed, Supplier<CompletionStage<T>> throughLog) {
         Supplier<CompletionStage<T>> asNotice = () -> {
             var confirmed = connection.observeNotice(cache.namespace(), change.wasRelayed);
-            all.notifier.evict(change);
+            all.publisher.evict(change);
             return confirmed.thenCompose(wasRelayed -> wasRelayed ? noticed.apply(change.stamp()) : throughLog.get());
         };
-        if (all.notifier.isCollecting()) {
+        if (all.publisher.isCollecting()) {
             return asNotice.get();
         }
         return connection.atomicStep() != null

@@ -1,7 +1,7 @@
 package io.concord.cache.near;
 
 /**
- * A safety rule of coherent near caches that the simulation switches off, to show that it finds the resulting fault. {@link LoanState}
+ * A safety rule of coherent near caches that the simulation switches off, to show that it finds the resulting fault. {@link ReadLeaseState}
  * applies the rules, and a real client has all of them.
  */
 enum BorrowSafeguard {

@@ -13,7 +13,7 @@ import java.util.function.LongConsumer;
 
 /**
  * Gets the cluster's permission for the coherent near caches of one connection to serve entries from memory. Each permission is a
- * {@link Loan}. This class gives a {@link LoanState} the time and the cluster's answers, and sends its requests. It sends nothing
+ * {@link ReadLease}. This class gives a {@link ReadLeaseState} the time and the cluster's answers, and sends its requests. It sends nothing
  * until a cache wants an entry. Thread-safe.
  */
 public final class Borrower implements AutoCloseable {
@@ -32,7 +32,7 @@ public final class Borrower implements AutoCloseable {
     };
 
     // Guarded by this.
-    private final LoanState state;
+    private final ReadLeaseState state;
     private CompletableFuture<Boolean> left = CompletableFuture.completedFuture(true);
 
     public Borrower(StoreConnection connection, Timer timer) {
@@ -42,7 +42,7 @@ public final class Borrower implements AutoCloseable {
     Borrower(StoreConnection connection, Timer timer, Set<BorrowSafeguard> safeguards) {
         this.connection = connection;
         this.alarm = new Alarm(timer, () -> step(now -> {}));
-        this.state = new LoanState(connection.newClientName(), safeguards, connection.nanoTime());
+        this.state = new ReadLeaseState(connection.newClientName(), safeguards, connection.nanoTime());
         connection.onNewCluster(() -> step(now -> state.forgetCluster(connection.newClientName(), now)));
     }
 
@@ -107,11 +107,11 @@ public final class Borrower implements AutoCloseable {
         sends.forEach(Runnable::run);
     }
 
-    private void send(LoanState.Sent sent) {
+    private void send(ReadLeaseState.Sent sent) {
         connection.hold(sent.hold).whenComplete((outcome, failure) -> step(now -> state.answered(sent, outcome, now)));
     }
 
-    private void send(LoanState.Wait wait) {
+    private void send(ReadLeaseState.Wait wait) {
         connection
                 .awaitRecalls(wait.request())
                 .whenComplete((outcome, failure) -> step(now -> state.recalled(wait, outcome)));

@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A near cache that answers from memory while the cluster promises that the entry does not change. Without such a {@link Loan}, it
+ * A near cache that answers from memory while the cluster promises that the entry does not change. Without such a {@link ReadLease}, it
  * reads as a {@link ValidatedNearCache}. Both kinds of read are linearizable. A loan trusts clocks, so the other reads may trust them,
  * too: the Raft leader may answer them without asking a majority.
  */
@@ -32,7 +32,7 @@ final class CoherentNearCache extends LocalCopies {
     private final StoreConnection connection;
     private final Owner owner;
     private final ValidatedNearCache validated;
-    private final LoanAdmission admission;
+    private final ReadLeaseAdmission admission;
     private final LongAdder recalls = new LongAdder();
     /** Fingerprints of some keys with a hit since the last report; 0 is a free place. */
     private final int[] sample = new int[SAMPLE_KEYS];
@@ -45,7 +45,7 @@ final class CoherentNearCache extends LocalCopies {
         this.connection = connection;
         this.owner = owner;
         this.validated = new ValidatedNearCache(connection, namespace, entries);
-        this.admission = new LoanAdmission(connection.nanoTime());
+        this.admission = new ReadLeaseAdmission(connection.nanoTime());
     }
 
     Namespace namespace() {
@@ -68,7 +68,7 @@ final class CoherentNearCache extends LocalCopies {
     @Override
     public void hit(Copy copy) {
         super.hit(copy);
-        if (copy.hits < LoanAdmission.HITS_MIN) {
+        if (copy.hits < ReadLeaseAdmission.HITS_MIN) {
             copy.hits++;
         }
         int place = copy.fingerprint & (SAMPLE_KEYS - 1);

@@ -1,10 +1,10 @@
 package io.concord.cache.near;
 
+import io.concord.cache.codec.values.Templates.Template;
+import io.concord.cache.codec.values.ValueSizes;
 import io.concord.core.model.Entry;
 import io.concord.core.model.Key;
 import io.concord.core.operation.DataOutcome.Found;
-import io.concord.jcache.codec.Templates.Template;
-import io.concord.jcache.codec.ValueSizes;
 import java.lang.reflect.Type;
 import java.util.Objects;
 import java.util.function.BiFunction;
@@ -19,12 +19,12 @@ public final class Copy extends EvictionOrder.Item {
 
     final Key key;
     volatile Found found;
-    volatile @Nullable Loan loan;
+    volatile @Nullable ReadLease loan;
     /** The application's key, if it is immutable. */
     volatile @Nullable Object alias;
     /** The reads from the cluster that have found this revision, since the last recall. */
     int reads;
-    /** The hits of the present loan, up to {@link LoanAdmission#HITS_MIN}. */
+    /** The hits of the present loan, up to {@link ReadLeaseAdmission#HITS_MIN}. */
     int hits;
 
     /** The bytes by which the shared value exceeds its stored form. Guarded by the lock of the owner. */

@@ -1,9 +1,9 @@
 package io.concord.cache.near;
 
+import io.concord.cache.codec.reflect.Immutables;
 import io.concord.core.model.Entry;
 import io.concord.core.model.Key;
 import io.concord.core.operation.DataOutcome.Found;
-import io.concord.jcache.codec.Immutables;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,10 +1,10 @@
 package io.concord.cache.objects;
 
-import io.concord.jcache.codec.DeclaredTypes;
-import io.concord.jcache.codec.Immutables;
-import io.concord.jcache.codec.ObjectShape;
-import io.concord.jcache.codec.OwnFields;
-import io.concord.jcache.codec.RecordShape;
+import io.concord.cache.codec.reflect.DeclaredTypes;
+import io.concord.cache.codec.reflect.Immutables;
+import io.concord.cache.codec.reflect.ObjectShape;
+import io.concord.cache.codec.reflect.OwnFields;
+import io.concord.cache.codec.reflect.RecordShape;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.concord.cache.objects;
 
-import io.concord.jcache.codec.HibernateValues;
-import io.concord.jcache.codec.LazyParts;
-import io.concord.jcache.codec.OwnFields;
+import io.concord.cache.codec.reflect.HibernateValues;
+import io.concord.cache.codec.reflect.LazyParts;
+import io.concord.cache.codec.reflect.OwnFields;
 import java.io.ByteArrayOutputStream;
 import java.lang.reflect.Array;
 import java.nio.ByteBuffer;

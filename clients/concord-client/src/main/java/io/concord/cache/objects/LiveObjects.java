@@ -1,15 +1,15 @@
 package io.concord.cache.objects;
 
+import io.concord.cache.codec.reflect.DeclaredTypes;
+import io.concord.cache.codec.reflect.HibernateValues;
+import io.concord.cache.codec.reflect.LazyParts;
+import io.concord.cache.codec.reflect.ObjectShape;
+import io.concord.cache.codec.text.Atoms;
 import io.concord.core.protocol.readable.Excerpt;
 import io.concord.core.protocol.readable.KnownClasses;
 import io.concord.core.protocol.readable.ReadableValue;
 import io.concord.core.protocol.readable.Structure;
 import io.concord.core.protocol.readable.Structure.Kind;
-import io.concord.jcache.codec.Atoms;
-import io.concord.jcache.codec.DeclaredTypes;
-import io.concord.jcache.codec.HibernateValues;
-import io.concord.jcache.codec.LazyParts;
-import io.concord.jcache.codec.ObjectShape;
 import java.lang.reflect.Array;
 import java.lang.reflect.Proxy;
 import java.net.URI;

@@ -1,7 +1,7 @@
 package io.concord.cache.objects;
 
-import io.concord.jcache.codec.DeclaredTypes;
-import io.concord.jcache.codec.OwnFields;
+import io.concord.cache.codec.reflect.DeclaredTypes;
+import io.concord.cache.codec.reflect.OwnFields;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;

@@ -1,11 +1,11 @@
 package io.concord.cache.objects;
 
+import io.concord.cache.codec.reflect.DeclaredTypes;
+import io.concord.cache.codec.reflect.HibernateValues;
+import io.concord.cache.codec.reflect.LazyParts;
+import io.concord.cache.codec.reflect.OwnFields;
+import io.concord.cache.codec.text.Atoms;
 import io.concord.core.format.Sha256;
-import io.concord.jcache.codec.Atoms;
-import io.concord.jcache.codec.DeclaredTypes;
-import io.concord.jcache.codec.HibernateValues;
-import io.concord.jcache.codec.LazyParts;
-import io.concord.jcache.codec.OwnFields;
 import java.io.File;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;

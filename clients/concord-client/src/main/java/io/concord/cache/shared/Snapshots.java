@@ -1,10 +1,10 @@
 package io.concord.cache.shared;
 
+import io.concord.cache.codec.keys.KeyCodec;
+import io.concord.cache.codec.reflect.Immutables;
+import io.concord.cache.codec.values.ValueCodec;
 import io.concord.core.model.Key;
 import io.concord.core.model.Value;
-import io.concord.jcache.codec.Immutables;
-import io.concord.jcache.codec.KeyCodec;
-import io.concord.jcache.codec.ValueCodec;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Supplier;

@@ -13,8 +13,12 @@ import org.jspecify.annotations.Nullable;
  * Replaces a collection within the serialized form of a key. Holds only the elements, not the class, the capacity or the order of
  * a hash table. The names of this class and of its fields are part of the stored format.
  */
-final class Elements implements Serializable {
+public final class Elements implements Serializable {
     private static final long serialVersionUID = 1;
+
+    public static final char LIST = 'a';
+    public static final char SET = 'k';
+    public static final char MAP = 'p';
 
     private final char kind;
 
@@ -22,16 +26,16 @@ final class Elements implements Serializable {
     private final @Nullable Object[] elements;
 
     /** @param elements for a map, each key followed by its value */
-    Elements(char kind, List<? extends @Nullable Object> elements) {
+    public Elements(char kind, List<? extends @Nullable Object> elements) {
         this.kind = kind;
         this.elements = elements.toArray();
     }
 
     private Object readResolve() throws InvalidObjectException {
         return switch (kind) {
-            case KeyTags.LIST -> new ArrayList<>(Arrays.asList(elements));
-            case KeyTags.SET -> new LinkedHashSet<>(Arrays.asList(elements));
-            case KeyTags.MAP -> map();
+            case LIST -> new ArrayList<>(Arrays.asList(elements));
+            case SET -> new LinkedHashSet<>(Arrays.asList(elements));
+            case MAP -> map();
             default -> throw new InvalidObjectException("the serialized collection has an unknown kind");
         };
     }

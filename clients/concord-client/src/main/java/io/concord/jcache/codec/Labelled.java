@@ -18,7 +18,7 @@ public record Labelled(Object value, UUID label) implements Serializable {
 
     private static final int BYTES = MARK.length + 2 * Long.BYTES;
 
-    byte[] appendTo(byte[] serialized) {
+    public byte[] appendTo(byte[] serialized) {
         return ByteBuffer.allocate(serialized.length + BYTES)
                 .put(serialized)
                 .put(MARK)
@@ -27,8 +27,12 @@ public record Labelled(Object value, UUID label) implements Serializable {
                 .array();
     }
 
-    /** Reads a serialized value, with its label if it has one. */
-    static Object read(byte[] bytes, Function<byte[], Object> reader) {
+    /**
+     * Reads a serialized value, with its label if it has one.
+     *
+     * @param outdated the reader's result for a value that it cannot read any more, which gets no label
+     */
+    public static Object read(byte[] bytes, Function<byte[], Object> reader, Object outdated) {
         int end = bytes.length - BYTES;
         if (end < 0 || !Arrays.equals(bytes, end, end + MARK.length, MARK, 0, MARK.length)) {
             return reader.apply(bytes);
@@ -36,9 +40,7 @@ public record Labelled(Object value, UUID label) implements Serializable {
         var label = ByteBuffer.wrap(bytes).position(end + MARK.length);
         try {
             var value = reader.apply(Arrays.copyOf(bytes, end));
-            return Serial.OUTDATED.equals(value)
-                    ? value
-                    : new Labelled(value, new UUID(label.getLong(), label.getLong()));
+            return outdated.equals(value) ? value : new Labelled(value, new UUID(label.getLong(), label.getLong()));
         } catch (UndecodableException e) {
             // The value itself may end in these bytes.
             return reader.apply(bytes);

@@ -9,11 +9,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Replaces the optionals of the JDK, which are not serializable. Its names are part of the stored format. */
 @SuppressWarnings("serial") // The content is checked when it is written.
-record OptionalForm(char kind, @Nullable Object content) implements Serializable {
+public record OptionalForm(char kind, @Nullable Object content) implements Serializable {
     private static final long serialVersionUID = 1;
 
     /** Returns the replacement of an optional, and any other object itself. */
-    static Object of(Object object) {
+    public static Object of(Object object) {
         if (object instanceof OptionalInt number) {
             return new OptionalForm('i', number.isPresent() ? number.getAsInt() : null);
         }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * reflection, because the client does not depend on Spring. The names of this class and of its field are part of the stored
  * format.
  */
-final class UnpagedForm implements Serializable {
+public final class UnpagedForm implements Serializable {
     private static final long serialVersionUID = 1;
     private static final String PACKAGE = "org.springframework.data.domain.";
 
@@ -22,7 +22,7 @@ final class UnpagedForm implements Serializable {
     }
 
     /** Returns the replacement of an object; null if it is of another class. */
-    static @Nullable UnpagedForm of(Object object) {
+    public static @Nullable UnpagedForm of(Object object) {
         if (!object.getClass().getName().equals(PACKAGE + "Unpaged")) {
             return null;
         }

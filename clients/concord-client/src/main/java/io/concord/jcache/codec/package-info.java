@@ -1,6 +1,5 @@
 /**
- * Converts keys and values to the form that the store keeps. Native types have a format with a tag; other objects use Java
- * serialization with a filter. Equal keys have equal bytes, or are refused.
+ * The classes of the codec whose names are part of stored values, so they cannot move. The rest is in {@code io.concord.cache.codec}.
  */
 @NullMarked
 package io.concord.jcache.codec;

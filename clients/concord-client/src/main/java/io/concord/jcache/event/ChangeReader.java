@@ -1,9 +1,9 @@
 package io.concord.jcache.event;
 
+import io.concord.cache.codec.keys.LongKeys;
 import io.concord.core.model.CacheKeys;
 import io.concord.core.model.Entry;
 import io.concord.core.model.Escaped;
-import io.concord.jcache.codec.LongKeys;
 import io.concord.transport.WatchedEvent;
 import java.lang.System.Logger.Level;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.concord.jcache.event;
 
+import io.concord.cache.codec.keys.KeyCodec;
+import io.concord.cache.codec.values.ValueCodec;
 import io.concord.core.model.Namespace;
-import io.concord.jcache.codec.KeyCodec;
-import io.concord.jcache.codec.ValueCodec;
 import io.concord.transport.SharedWatch;
 import java.time.Duration;
 import javax.cache.Cache;

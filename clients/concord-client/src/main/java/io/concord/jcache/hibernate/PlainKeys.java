@@ -1,6 +1,6 @@
 package io.concord.jcache.hibernate;
 
-import io.concord.jcache.codec.SerializedFingerprints;
+import io.concord.cache.codec.keys.SerializedFingerprints;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.ObjectOutputStream;

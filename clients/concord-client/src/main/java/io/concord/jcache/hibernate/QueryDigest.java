@@ -1,8 +1,8 @@
 package io.concord.jcache.hibernate;
 
+import io.concord.cache.codec.reflect.CanonicalKey;
 import io.concord.core.format.Sha256;
 import io.concord.jcache.api.UnsupportedKeyException;
-import io.concord.jcache.codec.CanonicalKey;
 import java.io.IOException;
 import java.io.ObjectOutputStream;
 import java.io.OutputStream;

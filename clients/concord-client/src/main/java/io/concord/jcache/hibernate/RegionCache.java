@@ -90,13 +90,13 @@ final class RegionCache {
                                 valid -> local() == null ? requests.open() : CompletableFuture.completedFuture(null));
     }
 
-    /** Returns whether announcements take the place of marks. May wait for the cluster, and throws as the policy says. */
+    /** Returns whether write intents take the place of marks. May wait for the cluster, and throws as the policy says. */
     boolean isRelayed() {
         var local = local();
         if (local != null && !local.isLeased() && !policy.isOffline()) {
             policy.await(local.whenRouted());
         }
-        return local != null && local.relay() != null;
+        return local != null && local.backplane() != null;
     }
 
     /** @throws UnsupportedKeyException if the key cannot have a shared entry */

@@ -1,6 +1,6 @@
 package io.concord.jcache.hibernate;
 
-import io.concord.jcache.codec.CanonicalKey;
+import io.concord.cache.codec.reflect.CanonicalKey;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

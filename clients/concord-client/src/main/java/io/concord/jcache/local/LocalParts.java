@@ -1,6 +1,6 @@
 package io.concord.jcache.local;
 
-import io.concord.cache.CacheEngine;
+import io.concord.cache.EngineCacheFactory;
 import io.concord.cache.adapter.DirectCalls;
 import io.concord.cache.adapter.EngineCache;
 import io.concord.cache.adapter.FailurePolicy;
@@ -42,7 +42,7 @@ public final class LocalParts<K, V> {
     final KeyLocks locks;
 
     /** The steps of {@code background} must run on the threads of the manager. */
-    public LocalParts(CacheEngine engine, SetupResolver settings, Call<K, V> background, Outage outage) {
+    public LocalParts(EngineCacheFactory engine, SetupResolver settings, Call<K, V> background, Outage outage) {
         this.wiring = background.wiring();
         this.locks = new KeyLocks(wiring.timeout());
         this.policy = new FailurePolicy(

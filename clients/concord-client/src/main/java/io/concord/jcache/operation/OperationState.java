@@ -1,6 +1,6 @@
 package io.concord.jcache.operation;
 
-import io.concord.cache.CacheEngine;
+import io.concord.cache.EngineCacheFactory;
 import io.concord.core.model.Key;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -11,10 +11,10 @@ public final class OperationState {
     final UpdateQueues updates = new UpdateQueues();
     final StaleEntries stale = new StaleEntries();
 
-    private volatile CacheEngine.@Nullable EntryLoads loads;
+    private volatile EngineCacheFactory.@Nullable EntryLoads loads;
 
     /** Call it before the first load of a cache that has a loader. */
-    public void loadWith(CacheEngine.EntryLoads ofEngine) {
+    public void loadWith(EngineCacheFactory.EntryLoads ofEngine) {
         loads = ofEngine;
     }
 
@@ -23,7 +23,7 @@ public final class OperationState {
         return loads().hasKeyChanged(key, name);
     }
 
-    CacheEngine.EntryLoads loads() {
+    EngineCacheFactory.EntryLoads loads() {
         return Objects.requireNonNull(loads);
     }
 }

@@ -64,7 +64,7 @@ class FleetSimulationTest {
         writer.begin(rice, false);
         world.run(6);
 
-        assertThat(application.members.announcements).isOne();
+        assertThat(application.members.intents).isOne();
     }
 
     @ParameterizedTest
@@ -125,7 +125,7 @@ class FleetSimulationTest {
         writer.begin(tea, false);
         world.run(1_100);
 
-        assertThat(application.members.announcements).isOne();
+        assertThat(application.members.intents).isOne();
     }
 
     @Test

@@ -33,7 +33,7 @@ class NoticeSimulationTest {
                 rule(Bug.STORE_WHILE_ANNOUNCED, Stage::writerDiesAfterItsCommit),
                 rule(Bug.END_BEFORE_COMMIT, Stage::writerDiesAfterItsCommit),
                 rule(Bug.JOIN_LOAD_WHILE_ANNOUNCED, Stage::writerDiesAfterItsCommit),
-                rule(Bug.STORE_LOAD_FROM_BLOCKED_TIME, Stage::loadOutlastsTheAnnouncement),
+                rule(Bug.STORE_LOAD_FROM_BLOCKED_TIME, Stage::loadOutlastsTheWriteIntent),
                 rule(Bug.CLIENT_CLOCK_STOPS, Stage::writerStaysWithTheOldLeader),
                 rule(Bug.ANSWER_OF_OTHER_TERM_COUNTS, Stage::noticeGoesToTheNewLeader),
                 rule(Bug.NEW_LEADER_ALLOWS_STORES, Stage::leaderAndWriterDie),
@@ -189,8 +189,8 @@ class NoticeSimulationTest {
             writer.commitAndDie(row);
         }
 
-        /** The keys of a transaction stay blocked until the leader lets its announcement expire. */
-        void loadOutlastsTheAnnouncement() {
+        /** The keys of a transaction stay blocked until the leader lets its write intent expire. */
+        void loadOutlastsTheWriteIntent() {
             reads = false;
             writer.begin(row, false);
             world.run(200);
@@ -264,7 +264,7 @@ class NoticeSimulationTest {
             application.members.restartLeader();
         }
 
-        /** A late answer lists the cache for an earlier notice, and lacks the announcement. */
+        /** A late answer lists the cache for an earlier notice, and lacks the write intent. */
         void answersOvertakeEachOther() {
             reader.connection.nextPushMillis = 900;
             writer.change(application.rows.get(1), Change.EVICT);

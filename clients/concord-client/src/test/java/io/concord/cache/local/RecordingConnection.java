@@ -129,9 +129,7 @@ final class RecordingConnection extends SimulatedConnection {
     private static String describe(Notice notice) {
         var parts = notice.evicted().isEmpty() ? notice.onCrash() : notice.evicted();
         int keys = parts.stream().mapToInt(part -> part.fingerprints().size()).sum();
-        var kind = notice.announcement() == Notice.PLAIN
-                ? "notice"
-                : notice.evicted().isEmpty() ? "on-crash" : "announce";
+        var kind = notice.intent() == Notice.PLAIN ? "notice" : notice.evicted().isEmpty() ? "on-crash" : "announce";
         return kind + (parts.stream().anyMatch(Notice.Part::isClear) ? "(all)" : keys > 1 ? "(" + keys + ")" : "");
     }
 }

@@ -96,7 +96,7 @@ final class SimulatedApplication {
         CLEAR,
         EVICT_TAG,
         TRANSACTION,
-        /** Its writer commits so often that it has a shared announcement, or that its block replaces the notice. */
+        /** Its writer commits so often that it has a shared write intent, or that its block replaces the notice. */
         BUSY_TRANSACTION
     }
 
@@ -256,7 +256,7 @@ final class SimulatedApplication {
             results(row).fill(row.key, version, stamp);
         }
 
-        /** Evicts a row in a transaction, and announces that. It does not wait, because the promise needs no announcement. */
+        /** Evicts a row in a transaction, and announces that. It does not wait, because the promise needs no write intent. */
         CacheTransaction begin(Row row, boolean isBusy) {
             for (int i = 0; isBusy && i < 9; i++) {
                 begin(new Row(row.cache, "filler"), false).end(CacheTransaction.Outcome.ROLLED_BACK, part -> {});

@@ -111,12 +111,12 @@ final class SimulatedLeader {
                 SimulatedMembers.AUTHOR,
                 world.now,
                 0));
-        members.announcements += request.awaits() ? 0 : request.notices().size();
+        members.intents += request.awaits() ? 0 : request.notices().size();
         var posted = board.post(
                         withBugs(request), SimulatedMembers.AUTHOR, world.now, SimulatedMembers.WAIT_MILLIS + 900)
                 .orElseThrow();
         if (world.has(Bug.END_BEFORE_COMMIT)) {
-            var numbers = request.notices().stream().map(Notice::announcement).toList();
+            var numbers = request.notices().stream().map(Notice::intent).toList();
             board.post(
                     new Notify(request.listen(), request.term(), List.of(), numbers, false),
                     SimulatedMembers.AUTHOR,
@@ -136,11 +136,11 @@ final class SimulatedLeader {
     private Notify withBugs(Notify real) {
         var notices = real.notices().stream()
                 .map(notice -> world.has(Bug.GUARD_WITHOUT_KEYS) && !real.awaits()
-                        ? new Notice(notice.announcement(), List.of(), notice.evicted())
+                        ? new Notice(notice.intent(), List.of(), notice.evicted())
                         : notice)
                 .toList();
         boolean isCopy = !notices.isEmpty()
-                && notices.stream().allMatch(notice -> notice.announcement() != Notice.PLAIN && !announced.add(notice));
+                && notices.stream().allMatch(notice -> notice.intent() != Notice.PLAIN && !announced.add(notice));
         boolean awaits = real.awaits() && !(isCopy && world.has(Bug.GUARD_CONFIRMS_BLOCK));
         return new Notify(real.listen(), real.term(), notices, real.ends(), awaits);
     }

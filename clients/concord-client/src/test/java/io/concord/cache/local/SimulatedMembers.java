@@ -57,7 +57,7 @@ public final class SimulatedMembers {
     long commands;
     long notices;
     long polls;
-    long announcements;
+    long intents;
     Consumer<Operation> onCommit = operation -> {};
 
     private final World world;

@@ -86,7 +86,7 @@ class WriterSimulationTest {
         var caches = new LocalConnection(writer.connection, writer.connection);
         var keys = new NoticeKeys();
         keys.add(caches.open(new Namespace(tea.cache()), 1), List.of());
-        return caches.notifier.beginShared(keys).arrived();
+        return caches.publisher.beginShared(keys).arrived();
     }
 
     private Instance calling() {

@@ -2,6 +2,10 @@ package io.concord.jcache.codec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.concord.cache.codec.Codecs;
+import io.concord.cache.codec.filter.SerialSettings;
+import io.concord.cache.codec.keys.KeyCodec;
+import io.concord.cache.codec.keys.LongKeys;
 import io.concord.jcache.codec.Samples.Identifier;
 import io.concord.jcache.codec.Samples.Pair;
 import java.math.BigDecimal;

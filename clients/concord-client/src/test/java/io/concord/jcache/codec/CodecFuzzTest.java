@@ -4,6 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.sun.management.ThreadMXBean;
+import io.concord.cache.codec.Codecs;
+import io.concord.cache.codec.filter.SerialSettings;
+import io.concord.cache.codec.keys.KeyCodec;
+import io.concord.cache.codec.values.TaggedValueCodec;
+import io.concord.cache.codec.values.ValueCodec;
 import io.concord.core.model.InvalidValueException;
 import io.concord.core.model.Key;
 import io.concord.core.model.Value;

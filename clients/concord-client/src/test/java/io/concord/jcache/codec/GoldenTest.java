@@ -2,6 +2,9 @@ package io.concord.jcache.codec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.concord.cache.codec.Codecs;
+import io.concord.cache.codec.filter.SerialSettings;
+import io.concord.cache.codec.values.TaggedValueCodec;
 import io.concord.core.model.Key;
 import io.concord.core.model.Value;
 import java.io.IOException;

@@ -2,6 +2,7 @@ package io.concord.jcache.codec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.concord.cache.codec.reflect.Immutables;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -2,6 +2,10 @@ package io.concord.jcache.codec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.concord.cache.codec.Codecs;
+import io.concord.cache.codec.filter.SerialSettings;
+import io.concord.cache.codec.text.KeyTags;
+import io.concord.cache.codec.values.ValueCodec;
 import java.io.ByteArrayInputStream;
 import java.io.ObjectInputStream;
 import java.util.UUID;

@@ -7,6 +7,10 @@ import com.baomidou.mybatisplus.core.metadata.IPage;
 import com.baomidou.mybatisplus.core.metadata.OrderItem;
 import com.baomidou.mybatisplus.extension.plugins.pagination.Page;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.concord.cache.codec.Codecs;
+import io.concord.cache.codec.filter.MethodClasses;
+import io.concord.cache.codec.filter.SerialSettings;
+import io.concord.cache.codec.values.ValueCodec;
 import io.concord.core.protocol.readable.Excerpt;
 import io.concord.core.protocol.readable.ReadableValue;
 import io.concord.jcache.api.UndecodableException;
@@ -114,13 +118,6 @@ class LibraryValuesTest {
         assertThatThrownBy(() -> declaring(declared).decode(naming))
                 .isInstanceOf(UndecodableException.class)
                 .hasMessageContaining(closed.getName() + " is not allowed");
-    }
-
-    @Test
-    void a_jar_that_contains_the_client_counts_as_several_libraries() {
-        assertThat(Libraries.areSame(Codecs.class, UndecodableException.class)).isTrue();
-        assertThat(Libraries.areSame(Codecs.class, io.concord.cache.cluster.ClusterBackend.class))
-                .isFalse();
     }
 
     private static <T> T copy(Object value, Class<T> declared) {

@@ -3,6 +3,8 @@ package io.concord.jcache.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.concord.cache.codec.Codecs;
+import io.concord.cache.codec.filter.SerialSettings;
 import io.concord.cache.objects.DeepCopy;
 import io.concord.cache.objects.HeapSize;
 import io.concord.cache.objects.LiveObjects;

@@ -2,6 +2,10 @@ package io.concord.jcache.codec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.concord.cache.codec.Codecs;
+import io.concord.cache.codec.filter.SerialSettings;
+import io.concord.cache.codec.text.Texts;
+import io.concord.cache.codec.values.TaggedValueCodec;
 import io.concord.cache.objects.LiveObjects;
 import io.concord.core.model.Author;
 import io.concord.core.model.Entry;

@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.baomidou.mybatisplus.core.conditions.segments.MergeSegments;
 import com.baomidou.mybatisplus.core.metadata.OrderItem;
+import io.concord.cache.codec.Codecs;
+import io.concord.cache.codec.filter.MethodClasses;
+import io.concord.cache.codec.filter.SerialSettings;
+import io.concord.cache.codec.values.ValueCodec;
 import java.io.File;
 import java.io.Serializable;
 import java.net.InetSocketAddress;

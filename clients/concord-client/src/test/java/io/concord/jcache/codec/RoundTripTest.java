@@ -3,6 +3,11 @@ package io.concord.jcache.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.concord.cache.codec.Codecs;
+import io.concord.cache.codec.filter.SerialSettings;
+import io.concord.cache.codec.values.FormattedValueCodec;
+import io.concord.cache.codec.values.TaggedValueCodec;
+import io.concord.cache.codec.values.ValueCodec;
 import io.concord.jcache.api.RefusedException;
 import io.concord.jcache.api.UndecodableException;
 import io.concord.jcache.api.ValueFormat;

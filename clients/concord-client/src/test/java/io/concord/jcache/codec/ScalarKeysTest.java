@@ -2,6 +2,10 @@ package io.concord.jcache.codec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.concord.cache.codec.Codecs;
+import io.concord.cache.codec.filter.SerialSettings;
+import io.concord.cache.codec.keys.LocalKeys;
+import io.concord.cache.codec.keys.ScalarKeys;
 import io.concord.core.model.Key;
 import java.util.List;
 import java.util.Objects;

@@ -3,6 +3,9 @@ package io.concord.jcache.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.concord.cache.codec.Codecs;
+import io.concord.cache.codec.filter.SerialSettings;
+import io.concord.cache.codec.values.ValueCodec;
 import io.concord.core.model.Value;
 import io.concord.jcache.api.UndecodableException;
 import io.concord.jcache.codec.Samples.Identifier;

@@ -2,6 +2,7 @@ package io.concord.jcache.codec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.concord.cache.codec.values.Templates;
 import java.io.IOException;
 import java.io.ObjectInputStream;
 import java.io.Serializable;

@@ -2,6 +2,8 @@ package io.concord.jcache.codec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.concord.cache.codec.reflect.Shapes;
+import io.concord.cache.codec.serial.TypeFit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 

@@ -8,12 +8,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import io.concord.cache.codec.values.ValueCodec;
 import io.concord.core.model.Namespace;
 import io.concord.core.model.Value;
 import io.concord.jcache.api.RefusedException;
 import io.concord.jcache.api.UnavailableException;
 import io.concord.jcache.api.UndecodableException;
-import io.concord.jcache.codec.ValueCodec;
 import io.concord.transport.WatchedEvent;
 import java.lang.reflect.Proxy;
 import java.lang.reflect.Type;

@@ -1,15 +1,15 @@
 package io.concord.jcache.event;
 
+import io.concord.cache.codec.Codecs;
+import io.concord.cache.codec.filter.SerialSettings;
+import io.concord.cache.codec.keys.KeyCodec;
+import io.concord.cache.codec.values.ValueCodec;
 import io.concord.core.model.Author;
 import io.concord.core.model.Entry;
 import io.concord.core.model.Key;
 import io.concord.core.model.Lifetime;
 import io.concord.core.model.Value;
 import io.concord.jcache.api.RefusedException;
-import io.concord.jcache.codec.Codecs;
-import io.concord.jcache.codec.KeyCodec;
-import io.concord.jcache.codec.SerialSettings;
-import io.concord.jcache.codec.ValueCodec;
 import io.concord.transport.SharedWatch;
 import io.concord.transport.StoreConnection;
 import io.concord.transport.WatchObserver;

@@ -3,10 +3,10 @@ package io.concord.jcache.hibernate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.concord.jcache.codec.Codecs;
+import io.concord.cache.codec.Codecs;
+import io.concord.cache.codec.filter.SerialSettings;
+import io.concord.cache.codec.values.ValueCodec;
 import io.concord.jcache.codec.Labelled;
-import io.concord.jcache.codec.SerialSettings;
-import io.concord.jcache.codec.ValueCodec;
 import java.io.Serializable;
 import java.util.List;
 import java.util.UUID;

@@ -3,11 +3,11 @@ package io.concord.jcache.hibernate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.concord.cache.codec.Codecs;
+import io.concord.cache.codec.filter.SerialSettings;
+import io.concord.cache.codec.keys.KeyCodec;
 import io.concord.core.model.Key;
 import io.concord.jcache.api.UnsupportedKeyException;
-import io.concord.jcache.codec.Codecs;
-import io.concord.jcache.codec.KeyCodec;
-import io.concord.jcache.codec.SerialSettings;
 import jakarta.persistence.Entity;
 import java.math.BigDecimal;
 import java.sql.Timestamp;

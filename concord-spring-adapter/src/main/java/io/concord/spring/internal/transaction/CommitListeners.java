@@ -20,7 +20,7 @@ public final class CommitListeners {
         /** Gets a transaction that has tried to commit, and has failed with an unknown outcome. */
         void inDoubt(CacheTransaction transaction);
 
-        /** Plans changes. Returns the wait for their announcement, so that they can share that of the transaction. */
+        /** Plans changes. Returns the wait for their write intent, so that they can share that of the transaction. */
         Runnable beforeCommit();
     }
 

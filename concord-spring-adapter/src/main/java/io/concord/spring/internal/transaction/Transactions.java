@@ -367,13 +367,13 @@ public final class Transactions implements TransactionSynchronization, Applicati
     /** A failure rolls the transaction back. */
     @Override
     public void beforeCommit(boolean readOnly) {
-        var announcements = atomic && !readOnly ? CommitListeners.beforeCommit() : List.<Runnable>of();
+        var intents = atomic && !readOnly ? CommitListeners.beforeCommit() : List.<Runnable>of();
         completing = true;
         if (changes != null) {
             ObservedWait.beforeCommit(changes).run(changes::beforeCommit);
             CommitListeners.announce(changes);
         }
-        announcements.forEach(Runnable::run);
+        intents.forEach(Runnable::run);
         isCommitting = atomic && !readOnly;
         // Only a manager that is watched reports the commit itself.
         hasTriedCommit = isCommitting && execution == null;

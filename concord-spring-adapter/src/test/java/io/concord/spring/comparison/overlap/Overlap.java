@@ -17,7 +17,7 @@ public record Overlap(int id, Map<Phase, List<Visit>> visits, int slowInstance, 
         BEFORE,
         /** The update is announced, and the database is about to commit. */
         COMMITTING,
-        /** The database has committed, and the announcement has ended. The writer may still wait for the third instance. */
+        /** The database has committed, and the write intent has ended. The writer may still wait for the third instance. */
         COMMITTED,
         RETURNED
     }

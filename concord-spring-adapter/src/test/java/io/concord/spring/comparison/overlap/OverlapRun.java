@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
  * <ul>
  *   <li>No caller gets a stale row, or the result of another user.
  *   <li>If callers share their loads, those that arrive together run one load at a time.
- *   <li>Apart from the loads during the announcement, the instances load no more than Caffeine, which is told of the update.
+ *   <li>Apart from the loads during the write intent, the instances load no more than Caffeine, which is told of the update.
  * </ul>
  */
 final class OverlapRun {
@@ -96,7 +96,7 @@ final class OverlapRun {
             fleet.awaitMessagesOfWriter();
             visitAll(Phase.COMMITTING);
             mayCommit.complete(true);
-            awaitEndOfAnnouncement();
+            awaitEndOfWriteIntent();
             visitAll(Phase.COMMITTED);
             if (fleet.situation == Situation.DEAD_THIRD) {
                 Crowd.join(returned);
@@ -107,7 +107,7 @@ final class OverlapRun {
         }
     }
 
-    private void awaitEndOfAnnouncement() {
+    private void awaitEndOfWriteIntent() {
         Crowd.awaitThat(
                 "the writer has committed",
                 () -> returned.isDone()

@@ -6,15 +6,15 @@ import java.util.List;
 /**
  * Evictions of local values, which the leader relays from its memory. An instance applies all of them at one instant.
  *
- * <p>An <i>announcement</i> precedes a commit. Instances store none of its keys until it ends, and then drop them again.
+ * <p>A <i>write intent</i> precedes a commit. Instances store none of its keys until it ends, and then drop them again.
  *
- * @param announcement the writer's number for an announcement, negative if that {@linkplain #isShared is shared}; {@link #PLAIN} for any other notice
- * @param onCrash of an announcement: the leader evicts these only if the writer dies before the end
+ * @param intent the writer's number for a write intent, negative if that {@linkplain #isShared is shared}; {@link #PLAIN} for any other notice
+ * @param onCrash of a write intent: the leader evicts these only if the writer dies before the end
  */
-public record Notice(long announcement, List<Part> evicted, List<Part> onCrash) {
+public record Notice(long intent, List<Part> evicted, List<Part> onCrash) {
     public static final long PLAIN = 0;
 
-    /** An announcement that its writer does not end expires after this time. */
+    /** A write intent that its writer does not end expires after this time. */
     public static final long OPEN_MILLIS_MAX = 60_000;
 
     public Notice {
@@ -22,9 +22,9 @@ public record Notice(long announcement, List<Part> evicted, List<Part> onCrash) 
         onCrash = List.copyOf(onCrash);
     }
 
-    /** Returns whether a busy writer keeps this announcement open for all its transactions, so that it says nothing about a commit under way. */
+    /** Returns whether a busy writer keeps this write intent open for all its transactions, so that it says nothing about a commit under way. */
     public boolean isShared() {
-        return announcement < PLAIN;
+        return intent < PLAIN;
     }
 
     /**

@@ -6,7 +6,7 @@ import io.concord.core.model.Namespace;
  * The invalidations of one cache after a {@link Position}, and its present state. Notices have numbers in place of stamps.
  *
  * @param relayed whether writers may evict with notices
- * @param open the keys of all open announcements of other clients
+ * @param open the keys of all open write intents of other clients
  * @param leftovers none unless the cache is relayed
  */
 public record PolledCache(

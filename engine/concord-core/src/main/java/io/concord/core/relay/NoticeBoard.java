@@ -44,12 +44,12 @@ public final class NoticeBoard {
 
     private final long term;
     private final Journal journal;
-    private final OpenAnnouncements announcements = new OpenAnnouncements();
+    private final OpenWriteIntents intents = new OpenWriteIntents();
     private final Readers readers;
     private final Absences absences;
     private final WriterCaches changed;
     private final Silence silence;
-    /** The writers that counted as dead. With a lease they would trust their announcements, so they get none until those are confirmed again. */
+    /** The writers that counted as dead. With a lease they would trust their write intents, so they get none until those are confirmed again. */
     private final Map<Writer, Posted> returned = new HashMap<>();
 
     private Subscriptions led;
@@ -106,7 +106,7 @@ public final class NoticeBoard {
         }
         relay(
                 null,
-                announcements.due(writer -> recovery != null && recovery.awaits(writer), absences::has, nowMillis),
+                intents.due(writer -> recovery != null && recovery.awaits(writer), absences::has, nowMillis),
                 nowMillis);
         relay(null, changed.due(nowMillis), nowMillis);
         changed.retain(led, readers.all().size());
@@ -155,7 +155,7 @@ public final class NoticeBoard {
                 reader.renewedMillis = Math.max(reader.renewedMillis, nowMillis);
             }
         }
-        var blocked = announcements.heard(client, nowMillis);
+        var blocked = intents.heard(client, nowMillis);
         if (!blocked.isEmpty()) {
             returned.put(client, relay(client, blocked, nowMillis));
         }
@@ -200,13 +200,13 @@ public final class NoticeBoard {
                 && recovery.holds(new Writer(author, request.client()));
     }
 
-    /** Records the ends and the notices of a request, and holds it until they are confirmed. Empty if too many announcements are open. */
+    /** Records the ends and the notices of a request, and holds it until they are confirmed. Empty if too many write intents are open. */
     public synchronized Optional<HeldRequest> post(Notify request, Author author, long nowMillis, long waitMillis) {
         var writer = new Writer(author, request.listen().client());
         var ended = new ArrayList<Notice.Part>();
-        request.ends().forEach(end -> ended.addAll(announcements.end(writer, end)));
+        request.ends().forEach(end -> ended.addAll(intents.end(writer, end)));
         relay(writer, ended, nowMillis);
-        if (!announcements.hasRoomFor(request.notices())) {
+        if (!intents.hasRoomFor(request.notices())) {
             return Optional.empty();
         }
         var all = new ArrayList<Notice.Part>();
@@ -234,10 +234,10 @@ public final class NoticeBoard {
         changed.add(writer, parts);
         changed.add(writer, notice.onCrash());
         all.addAll(parts);
-        var ofFirstCopy = announcements.numberOfBlock(writer, notice).filter(first -> !returned.containsKey(writer));
+        var ofFirstCopy = intents.numberOfBlock(writer, notice).filter(first -> !returned.containsKey(writer));
         long number = ofFirstCopy.orElseGet(() -> parts.isEmpty() ? journal.number() : journal.add(writer, parts));
-        if (notice.announcement() != Notice.PLAIN) {
-            announcements.add(writer, notice, number, nowMillis);
+        if (notice.intent() != Notice.PLAIN) {
+            intents.add(writer, notice, number, nowMillis);
         }
         return number;
     }
@@ -294,7 +294,7 @@ public final class NoticeBoard {
                         heard.count(),
                         reader.confirmed,
                         reader.due,
-                        reader.isOver && !announcements.hasAnyOf(reader.client));
+                        reader.isOver && !intents.hasAnyOf(reader.client));
     }
 
     /** Names each removed subscriber that has changed no cache also as suspended, so that no later leader clears its caches. */
@@ -326,7 +326,7 @@ public final class NoticeBoard {
         subscriber.ifPresent(
                 known -> listed.addAll(view.changed(known, request.seen().stamp())));
 
-        var open = announcements.of(listed, reader);
+        var open = intents.of(listed, reader);
         var news = new ArrayList<PolledCache>();
         view.logged(
                 listed,

@@ -51,7 +51,7 @@ final class Rounds {
         }
     }
 
-    /** Returns the time of the next round, or {@link #NEVER}. Without a writer it lingers, too, because a notice follows an announcement soon. */
+    /** Returns the time of the next round, or {@link #NEVER}. Without a writer it lingers, too, because a notice follows a write intent soon. */
     long dueMillis() {
         if (next.isEmpty()) {
             return NEVER;

@@ -2,7 +2,7 @@ package io.concord.cdi.internal;
 
 import io.concord.cache.adapter.EngineManager;
 import io.concord.jcache.ConcordCachingProvider;
-import io.concord.jcache.codec.DeclaredTypes;
+import io.concord.cache.codec.reflect.DeclaredTypes;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Set;

@@ -1,6 +1,6 @@
 package io.concord.cdi.internal;
 
-import io.concord.jcache.codec.DeclaredTypes;
+import io.concord.cache.codec.reflect.DeclaredTypes;
 import jakarta.enterprise.inject.spi.Bean;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;

@@ -1,7 +1,7 @@
 package io.concord.spring.session;
 
-import io.concord.jcache.codec.Gadgets;
-import io.concord.jcache.codec.KnownTypes;
+import io.concord.cache.codec.filter.Gadgets;
+import io.concord.cache.codec.filter.KnownTypes;
 import java.io.InvalidObjectException;
 import java.io.ObjectInputFilter;
 import java.lang.reflect.Proxy;

@@ -1,6 +1,6 @@
 package io.concord.spring.session;
 
-import io.concord.jcache.codec.KnownTypes;
+import io.concord.cache.codec.filter.KnownTypes;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

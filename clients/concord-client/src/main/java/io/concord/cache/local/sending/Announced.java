@@ -1,6 +1,6 @@
 package io.concord.cache.local.sending;
 
-import io.concord.cache.backend.Relay;
+import io.concord.cache.backend.Backplane;
 import io.concord.cache.backend.Stages;
 import io.concord.cache.local.subscription.SubscriberState;
 import io.concord.cache.local.values.LeasedValues;
@@ -15,12 +15,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The keys that this instance is about to change, which the leader evicts if the instance dies first. The instance sends this
- * <i>announcement</i> before a commit, and it stays open until the transaction ends. Thread-safe.
+ * <i>write intent</i> before a commit, and it stays open until the transaction ends. Thread-safe.
  */
-public final class Announced implements Relay.Announcement {
+public final class Announced implements Backplane.WriteIntent {
     private static final long OPEN_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(Notice.OPEN_MILLIS_MAX);
 
-    /** A writer ends a forgotten announcement before the leader would apply its evictions on crash. */
+    /** A writer ends a forgotten write intent before the leader would apply its evictions on crash. */
     private static final long OWN_EXPIRY_NANOS = OPEN_NANOS_MAX * 5 / 6;
 
     /** No instance stores these. */
@@ -32,7 +32,7 @@ public final class Announced implements Relay.Announcement {
     /** The caches of the keys and of the evictions on crash. */
     final Set<LeasedValues> caches;
 
-    /** The subscriber's state in which this announcement replaces the notice after the commit; null if it never does. */
+    /** The subscriber's state in which this write intent replaces the notice after the commit; null if it never does. */
     volatile @Nullable SubscriberState replacesNoticeIn;
 
     private final Notice notice;
@@ -49,7 +49,7 @@ public final class Announced implements Relay.Announcement {
     private long sentNanos;
     private boolean hasEnded;
 
-    /** @param awaits whether the leader answers only after the other instances have confirmed the announcement */
+    /** @param awaits whether the leader answers only after the other instances have confirmed the write intent */
     Announced(long number, NoticeKeys keys, NoticeKeys onCrash, boolean awaits, Outbox outbox) {
         this.awaits = awaits;
         this.keys = keys;
@@ -64,7 +64,7 @@ public final class Announced implements Relay.Announcement {
         cancelExpiry = timer.after(OWN_EXPIRY_NANOS, end);
     }
 
-    /** Sends the announcement, unless it has ended or is under way. */
+    /** Sends the write intent, unless it has ended or is under way. */
     CompletableFuture<Long> begin(long nowNanos) {
         var pending = new PendingNotice(notice, caches, awaits);
         synchronized (this) {
@@ -82,9 +82,9 @@ public final class Announced implements Relay.Announcement {
 
     /**
      * Sends a copy that the leader answers at once. Both requests have the keys, so either may overtake the other. The end then
-     * leaves at once, because a writer without a shared announcement may send no next request soon.
+     * leaves at once, because a writer without a shared write intent may send no next request soon.
      */
-    Relay.Announcement sendGuard() {
+    Backplane.WriteIntent sendGuard() {
         var copy = new PendingNotice(notice, caches, false);
         synchronized (this) {
             var confirmed = last;
@@ -96,18 +96,18 @@ public final class Announced implements Relay.Announcement {
         return copy::arrived;
     }
 
-    /** Completes when the leader of a term, or a later one, has the announcement. */
+    /** Completes when the leader of a term, or a later one, has the write intent. */
     CompletableFuture<Long> repeat(long term, long nowNanos) {
         return whenAnswered()
                 .thenCompose(known -> known >= term ? CompletableFuture.completedFuture(known) : begin(nowNanos));
     }
 
-    /** Returns the term of the leader that has the announcement; 0 for none. */
+    /** Returns the term of the leader that has the write intent; 0 for none. */
     synchronized long term() {
         return last.isCompletedExceptionally() ? 0 : last.getNow(0L);
     }
 
-    /** Returns whether the leader of this term has the announcement, and has not let it expire. */
+    /** Returns whether the leader of this term has the write intent, and has not let it expire. */
     synchronized boolean isOpenIn(long term, long nowNanos) {
         return term != 0 && term == term() && nowNanos - sentNanos < OWN_EXPIRY_NANOS;
     }
@@ -123,8 +123,8 @@ public final class Announced implements Relay.Announcement {
     }
 
     /**
-     * Stops repeating the announcement, and completes when its end may leave. The end follows the answer, so that it cannot overtake the
-     * announcement. But the answer to a block waits for the slowest instance, and no instance stores the keys until the end. So that end
+     * Stops repeating the write intent, and completes when its end may leave. The end follows the answer, so that it cannot overtake the
+     * write intent. But the answer to a block waits for the slowest instance, and no instance stores the keys until the end. So that end
      * leaves at once, and again after the answer, because a resent block can have reached another leader.
      */
     CompletableFuture<?> stop() {
@@ -137,18 +137,18 @@ public final class Announced implements Relay.Announcement {
         if (!awaits || answered.isDone()) {
             return answered;
         }
-        answered.thenRun(() -> outbox.end(notice.announcement(), expiryNanos()));
+        answered.thenRun(() -> outbox.end(notice.intent(), expiryNanos()));
         return Stages.DONE;
     }
 
-    /** Returns the time after which no leader can have the announcement. */
+    /** Returns the time after which no leader can have the write intent. */
     private synchronized long expiryNanos() {
         return sentNanos + 2 * OPEN_NANOS_MAX;
     }
 
     /** Sends the end with a notice, or alone if that notice fails. Call it after {@link #stop} has completed. */
     void endWith(PendingNotice carrier) {
-        carrier.ends.add(notice.announcement());
+        carrier.ends.add(notice.intent());
         carrier.confirmed.exceptionally(failure -> Outbox.REFUSED).thenAccept(term -> {
             if (term == Outbox.REFUSED) {
                 end();
@@ -158,7 +158,7 @@ public final class Announced implements Relay.Announcement {
 
     /** Sends the end without a notice. Call it after {@link #stop} has completed. */
     void end() {
-        outbox.end(notice.announcement(), expiryNanos());
+        outbox.end(notice.intent(), expiryNanos());
         if (endsAtOnce) {
             outbox.sendEnds();
         }

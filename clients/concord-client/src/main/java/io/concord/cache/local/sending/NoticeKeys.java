@@ -1,6 +1,6 @@
 package io.concord.cache.local.sending;
 
-import io.concord.cache.backend.Relay;
+import io.concord.cache.backend.Backplane;
 import io.concord.cache.local.values.LeasedValues;
 import io.concord.core.operation.Invalidated;
 import io.concord.core.operation.Notice;
@@ -64,7 +64,7 @@ public final class NoticeKeys {
     List<Notice.Part> parts() {
         var parts = new ArrayList<Notice.Part>(byCache.size());
         for (var cache : byCache.entrySet()) {
-            var names = cache.getValue().size() > Relay.KEYS_MAX ? Map.<Integer, Long>of() : cache.getValue();
+            var names = cache.getValue().size() > Backplane.KEYS_MAX ? Map.<Integer, Long>of() : cache.getValue();
             parts.add(new Notice.Part(
                     cache.getKey().namespace(),
                     List.copyOf(names.keySet()),

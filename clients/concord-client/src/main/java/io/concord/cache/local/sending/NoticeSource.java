@@ -5,7 +5,7 @@ import io.concord.cache.backend.Scope;
 import io.concord.cache.local.values.LeasedValues;
 import java.util.List;
 
-/** A local cache whose evictions the {@link Notifier} can report to the leader before the transaction commits. */
+/** A local cache whose evictions the {@link InvalidationPublisher} can report to the leader before the transaction commits. */
 public interface NoticeSource {
     LeasedValues values();
 

@@ -81,7 +81,7 @@ public final class Outbox {
     /**
      * One request to the leader, with the messages that it carries.
      *
-     * @param ends the times at which the announcements expire, by their numbers
+     * @param ends the times at which the write intents expire, by their numbers
      */
     private record Request(
             Lane lane,
@@ -205,9 +205,9 @@ public final class Outbox {
         sendNext();
     }
 
-    /** Lets the end of an announcement travel with the next request. */
-    void end(long announcement, long expiryNanos) {
-        end(Map.of(announcement, expiryNanos), GATHER_NANOS);
+    /** Lets the end of a write intent travel with the next request. */
+    void end(long intent, long expiryNanos) {
+        end(Map.of(intent, expiryNanos), GATHER_NANOS);
     }
 
     /** Sends the waiting ends without a notice to carry them. */
@@ -362,7 +362,7 @@ public final class Outbox {
                         .completeExceptionally(new UnavailableException("the leader has changed", null)));
     }
 
-    /** Resends the notices that are probably stuck at a member. The leader ignores a copy of an announcement that arrives after its end. */
+    /** Resends the notices that are probably stuck at a member. The leader ignores a copy of a write intent that arrives after its end. */
     public void resend() {
         underWay()
                 .forEach(request -> request.answer()

@@ -22,7 +22,7 @@ final class PendingNotice {
     final Collection<LeasedValues> caches;
     /** See {@link io.concord.core.protocol.batch.BatchOperation.Notify#awaits}. */
     final boolean awaits;
-    /** The announcements that end with it. If they ended earlier, a death in between would lose the evictions. */
+    /** The write intents that end with it. If they ended earlier, a death in between would lose the evictions. */
     final Queue<Long> ends = new ConcurrentLinkedQueue<>();
 
     volatile long term;

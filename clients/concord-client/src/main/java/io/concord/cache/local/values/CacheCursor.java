@@ -30,7 +30,7 @@ public final class CacheCursor {
 
     public final FirstReads firstReads = new FirstReads();
 
-    /** Whether a writer that is cut off must leave no stale value. A {@code SharedAnnouncement} covers a slow commit only after a minute. */
+    /** Whether a writer that is cut off must leave no stale value. A {@code SharedWriteIntent} covers a slow commit only after a minute. */
     public volatile boolean announcesEachCommit;
 
     /** The stamp for a load while the cache is not subscribed. */
@@ -39,7 +39,7 @@ public final class CacheCursor {
     /** All invalidations up to here are applied. The position of a lease counts, too. */
     public Position position = Position.BEGINNING;
 
-    /** The newest answer that has told the mode and the announcements. */
+    /** The newest answer that has told the mode and the write intents. */
     public Position described = Position.BEGINNING;
 
     /** The tick of this instance's last notice. Its puts have that stamp, whatever it had not applied by then. */

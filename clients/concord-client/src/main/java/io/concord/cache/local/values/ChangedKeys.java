@@ -1,5 +1,6 @@
 package io.concord.cache.local.values;
 
+import io.concord.cache.diagnostics.KeyChanges;
 import io.concord.core.operation.Invalidated.Slot;
 import java.util.Arrays;
 import java.util.Collection;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * Tells when the keys of one local cache were last invalidated, and which keys a writer is about to change. The writer has announced
  * those keys before its commit. Any thread reads; one at a time writes.
  */
-public final class ChangedKeys {
+public final class ChangedKeys implements KeyChanges {
     /** Stands for all keys among the announced fingerprints. */
     static final long ALL = Long.MAX_VALUE;
 
@@ -26,7 +27,7 @@ public final class ChangedKeys {
     private final AtomicReferenceArray<@Nullable Stripe> stripes =
             new AtomicReferenceArray<>(BUCKETS / BUCKETS_PER_STRIPE);
 
-    /** Counts the open announcements of this instance for each key. */
+    /** Counts the open write intents of this instance for each key. */
     private final Map<Long, Integer> own = new ConcurrentHashMap<>();
 
     private volatile Set<Long> foreign = Set.of();
@@ -152,6 +153,7 @@ public final class ChangedKeys {
         return fingerprint & (BUCKETS - 1);
     }
 
+    @Override
     public boolean isChangedSince(int fingerprint, long since) {
         return isChangedSince(fingerprint, since, Slot.NO_DIGEST);
     }
@@ -192,12 +194,13 @@ public final class ChangedKeys {
         return !keys.isEmpty() && (keys.contains(fingerprint) || keys.contains(ALL));
     }
 
-    /** Returns whether the last invalidation of this key was a put with another digest. */
+    @Override
     public boolean hasOtherPut(int fingerprint, long digest) {
         long ofLast = lastDigest(fingerprint);
         return ofLast != Slot.NO_DIGEST && ofLast != digest;
     }
 
+    @Override
     public long lastDigest(int fingerprint) {
         return last(fingerprint).digest();
     }

@@ -1,7 +1,7 @@
 package io.concord.cache.local.values;
 
+import io.concord.cache.codec.keys.LocalKeys;
 import io.concord.core.model.Key;
-import io.concord.jcache.codec.LocalKeys;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

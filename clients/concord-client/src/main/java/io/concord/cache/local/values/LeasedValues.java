@@ -1,5 +1,7 @@
 package io.concord.cache.local.values;
 
+import io.concord.cache.codec.keys.ScalarKeys;
+import io.concord.cache.diagnostics.StateSigns;
 import io.concord.cache.statistics.CacheActivity;
 import io.concord.core.model.CacheKeys;
 import io.concord.core.model.Key;
@@ -10,7 +12,6 @@ import io.concord.core.protocol.client.CacheCounts.Count;
 import io.concord.core.protocol.client.InstanceReport.KeyKinds;
 import io.concord.jcache.api.DropReason;
 import io.concord.jcache.api.NearCacheStatistics;
-import io.concord.jcache.codec.ScalarKeys;
 import java.lang.ref.WeakReference;
 import java.util.Collection;
 import java.util.LinkedHashSet;
@@ -322,7 +323,7 @@ public final class LeasedValues implements NearCacheStatistics {
     }
 
     /**
-     * Returns the fingerprints that an announcement of these names concerns. The names come first, so their values count as evicted.
+     * Returns the fingerprints that a write intent of these names concerns. The names come first, so their values count as evicted.
      *
      * @param names empty for all keys
      */
@@ -340,7 +341,7 @@ public final class LeasedValues implements NearCacheStatistics {
         return keys;
     }
 
-    /** Replaces the announcements of other instances. A new one invalidates its keys. */
+    /** Replaces the write intents of other instances. A new one invalidates its keys. */
     public void setAnnounced(Set<Long> keys, LongSupplier stamp) {
         var before = changed.foreign();
         changed.setForeign(keys);
@@ -351,7 +352,7 @@ public final class LeasedValues implements NearCacheStatistics {
         }
     }
 
-    /** Ends the announcements of an earlier leader. */
+    /** Ends the write intents of an earlier leader. */
     public void endAnnounced(LongSupplier stamp) {
         changed.foreign().forEach(key -> invalidateAnnounced(key, stamp));
         changed.setForeign(Set.of());

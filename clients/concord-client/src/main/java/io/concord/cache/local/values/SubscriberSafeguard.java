@@ -8,7 +8,7 @@ public enum SubscriberSafeguard {
     ONLY_RENEWALS_LEASE,
     /** A value is not stored if its key or a tag was invalidated after its stamp. */
     REFUSE_OVERTAKEN_LOAD,
-    /** An answer that was overtaken does not replace the announcements. */
+    /** An answer that was overtaken does not replace the write intents. */
     ONLY_NEWER_ANSWERS,
     /** An invalidation that arrives after this instance's put removes that value, even if it has an older stamp. */
     LATE_ANSWERS_DROP_PUTS,

@@ -181,7 +181,7 @@ public sealed interface BatchOperation {
      *
      * @param listen tells the writer its own invalidations; it neither waits nor renews
      * @param term of the leader that the notices are for. Any other leader ignores them, and answers at once
-     * @param ends the announcements that are over
+     * @param ends the write intents that are over
      * @param awaits whether the answer waits until the other subscribers of the caches have confirmed the notices
      */
     record Notify(Listen listen, long term, List<Notice> notices, List<Long> ends, boolean awaits) implements ToLeader {

@@ -22,7 +22,7 @@ import java.util.Queue;
  * invalidated:  i64 stamp of all keys, list of (i32 fingerprint, i64 stamp), i64 maximum age ms
  * part:         string namespace, list of i32 fingerprints, list of i64 digests
  * listen:       i64 subscriber, string client, position, list of string namespaces, bool renews, i64 delivered
- * notify:       listen, i64 term, list of (i64 announcement, list of part, list of part), list of i64 ends, bool awaits
+ * notify:       listen, i64 term, list of (i64 write intent, list of part, list of part), list of i64 ends, bool awaits
  * response:     position, bool active, i64 recovery, list of (string namespace, bool relayed, three times invalidated,
  *               list of i64 digests of the second), invalidated
  * </pre>
@@ -90,7 +90,7 @@ final class NoticeFormat {
     }
 
     private static void writeNotice(ByteWriter out, Notice notice) {
-        out.i64(notice.announcement())
+        out.i64(notice.intent())
                 .list(notice.evicted(), NoticeFormat::writePart)
                 .list(notice.onCrash(), NoticeFormat::writePart);
     }

@@ -1,0 +1,237 @@
+package io.concord.cache;
+
+import io.concord.cache.adapter.Availability;
+import io.concord.cache.adapter.EngineCache;
+import io.concord.cache.backend.Backend.EntrySlot;
+import io.concord.cache.backend.Caller;
+import io.concord.cache.backend.Retention;
+import io.concord.cache.cluster.CacheEntries;
+import io.concord.cache.cluster.ClusterBackend;
+import io.concord.cache.cluster.Integration;
+import io.concord.cache.cluster.NearReads;
+import io.concord.cache.codec.filter.MethodClasses;
+import io.concord.cache.codec.keys.KeySpellings;
+import io.concord.cache.diagnostics.KeyMismatches;
+import io.concord.cache.local.LocalBackend;
+import io.concord.cache.local.LocalConnection;
+import io.concord.cache.local.LocalSearch;
+import io.concord.cache.local.Subscription;
+import io.concord.cache.setup.ExpiryRules;
+import io.concord.cache.setup.SetupResolver;
+import io.concord.cache.shared.SharedSlot;
+import io.concord.cache.shared.SharedValues;
+import io.concord.cache.statistics.Reporter;
+import io.concord.core.model.Key;
+import io.concord.core.protocol.client.InstanceReport;
+import io.concord.jcache.api.ConcordCache;
+import io.concord.jcache.api.NearCacheStatistics;
+import io.concord.jcache.api.OnUnavailable;
+import io.concord.jcache.api.ResultMode;
+import io.concord.jcache.api.ResultPolicy;
+import io.concord.settings.CacheSetting;
+import io.concord.settings.NearSettings;
+import io.concord.settings.SettingLayer;
+import io.concord.settings.SettingType;
+import java.lang.reflect.Type;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Assembles the objects that read, load and evict the entries of one cache. Each adapter of a framework gets its own {@link EngineCache};
+ * those with local values share the values. Thread-safe.
+ */
+public final class EngineCacheFactory {
+    /** Applications configure the logger by this name. */
+    private static final System.Logger LOG = System.getLogger("io.concord.cache.CacheEngine");
+
+    private final ConcordCache<?, ?> cache;
+    private final CacheEntries<?, ?> entries;
+    private final SetupResolver settings;
+    private final KeySpellings spellings;
+    private final KeyMismatches mismatches;
+    private final LocalConnection localCaches;
+    private final EvictionRetries evictionRetries;
+    private final Availability.Connection waits;
+    private volatile @Nullable Subscription subscription;
+    private boolean hasBuilder;
+
+    /** The caches of a manager share the last four arguments. */
+    public EngineCacheFactory(
+            ConcordCache<?, ?> cache,
+            CacheEntries<?, ?> entries,
+            SetupResolver settings,
+            MethodClasses declared,
+            LocalConnection localCaches,
+            EvictionRetries evictionRetries,
+            Availability.Connection waits) {
+        this.cache = cache;
+        this.entries = entries;
+        this.settings = settings;
+        this.spellings = new KeySpellings(declared::all);
+        this.mismatches = new KeyMismatches(settings.name());
+        this.localCaches = localCaches;
+        this.evictionRetries = evictionRetries;
+        this.waits = waits;
+    }
+
+    /** Returns the entrance for one adapter. */
+    public EngineParts.Opened open(ResultPolicy policy, Integration integration, NearReads<Object> copies) {
+        var setup = settings.ofLocalValues();
+        return open(
+                policy,
+                integration,
+                copies,
+                new LocalBackend.Times(setup.expiry(), setup.get(CacheSetting.REFRESH_AFTER)));
+    }
+
+    /** Returns the entrance for an adapter that may apply the expiry of local values itself, and refreshes none. */
+    public EngineParts.Opened open(
+            ResultPolicy policy, Integration integration, NearReads<Object> copies, ExpiryRules expiry) {
+        return open(policy, integration, copies, new LocalBackend.Times(expiry, SettingType.NEVER));
+    }
+
+    private EngineParts.Opened open(
+            ResultPolicy policy, Integration integration, NearReads<Object> copies, LocalBackend.Times times) {
+        var setup = settings.ofLocalValues();
+        var cluster =
+                new ClusterBackend(cache, integration, policy.keyPrefix(), localCaches.stamps(), setup.retention());
+        var local = localEntries(cluster, settings.mode(policy), times);
+        var state = new CacheState(
+                local == null ? cluster : local, policy, evictionRetries, waits, EnumSet.allOf(Safeguard.class));
+        state.availability.followLease(localCaches::isLeased);
+        if (local == null) {
+            settings.noteShared();
+            entries.store().opening().endDelay();
+        } else {
+            cluster.activity().answerWith(new LocalSearch(local, cluster.activity())::answer);
+            local.deliverFrom(state);
+        }
+        var values = new ValueSwitch(new SharedValues(cluster, copies, state), local, state);
+        var parts = new CacheFacade.Parts(
+                new EngineParts(cluster, local, state),
+                values,
+                new Loads(state),
+                setup,
+                new OtherSpellings(cluster, spellings, mismatches));
+        return new EngineParts.Opened(new CacheFacade(parts, policy), parts.stores());
+    }
+
+    /** Reads entries from the cluster by keys that the adapter has already encoded, and loads the missing ones. */
+    public interface EntryLoads {
+        <K, V> CompletionStage<Map<K, V>> getAll(Map<K, Key> names, @Nullable Type resultType, BulkRead<K, V> read);
+
+        /** For the adapter's own loads: returns whether a key has changed since it got this name, and logs that once. */
+        boolean hasKeyChanged(Object key, Key name);
+    }
+
+    /** Returns the entrance for an adapter that sends its changes itself. The integration must have no loader. */
+    public EntryLoads entryLoads(ResultPolicy policy, Integration integration) {
+        var cluster = new ClusterBackend(cache, integration, "", localCaches.stamps(), Retention.NONE);
+        var state = new CacheState(cluster, policy, evictionRetries);
+        var loads = new Loads(state);
+        return new EntryLoads() {
+            @Override
+            public boolean hasKeyChanged(Object key, Key name) {
+                return state.hasKeyChanged(slot(cluster, key, name, null, cluster.steps()), policy);
+            }
+
+            @Override
+            public <K, V> CompletionStage<Map<K, V>> getAll(
+                    Map<K, Key> names, @Nullable Type resultType, BulkRead<K, V> read) {
+                return loads.getAll(slots(cluster, names, resultType, read.caller()), read);
+            }
+        };
+    }
+
+    private static <K> Map<K, EntrySlot> slots(
+            ClusterBackend cluster, Map<K, Key> names, @Nullable Type resultType, Caller caller) {
+        var slots = new HashMap<K, EntrySlot>();
+        names.forEach((key, name) -> slots.put(key, slot(cluster, key, name, resultType, caller)));
+        return slots;
+    }
+
+    private static EntrySlot slot(
+            ClusterBackend cluster, Object key, Key name, @Nullable Type resultType, Caller caller) {
+        return new SharedSlot(cluster, key, name, caller, resultType, false);
+    }
+
+    private @Nullable LocalBackend localEntries(ClusterBackend cluster, ResultMode mode, LocalBackend.Times times) {
+        if (!mode.isLocal()) {
+            return null;
+        }
+        if (cluster.hasLoaderOrWriter()) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "values=local has no effect on cache '" + cache.getName() + "': it has a loader or a writer");
+            return null;
+        }
+        return new LocalBackend(
+                cluster, subscription(), settings.ofLocalValues(), times, mode.onUnavailable() == OnUnavailable.STALE);
+    }
+
+    /** See {@link io.concord.cache.adapter.EngineManager#openLocal}. */
+    public synchronized void addBuilder(SettingLayer ofBuilder) {
+        settings.addBuilder(ofBuilder);
+        var setup = settings.ofLocalValues();
+        if (subscription != null && hasBuilder) {
+            subscription.addMap(setup.get(CacheSetting.MAX_ENTRIES), setup.localWeightMax());
+        } else if (subscription != null) {
+            subscription.cache().values.restart(setup.get(CacheSetting.MAX_ENTRIES), setup.localWeightMax());
+        }
+        hasBuilder = true;
+    }
+
+    public int unsentEvictions() {
+        return evictionRetries.count(cache.getName());
+    }
+
+    public boolean hasLocalValues() {
+        return subscription != null;
+    }
+
+    private synchronized Subscription subscription() {
+        var made = subscription;
+        if (made == null) {
+            made = new Subscription(
+                    localCaches, entries.store().namespace(), entries.store().opening(), settings.ofLocalValues());
+            entries.statistics().countEvictionsBy(made.cache()::evictions);
+            entries.statistics().countHitsBy(made.cache().hitsInStatistics::sum);
+            made.cache().countIn(entries.statistics().activity());
+            subscription = made;
+        }
+        return made;
+    }
+
+    /** Returns the counters of the local values, or those of the near cache if there are none. */
+    public NearCacheStatistics statistics() {
+        var made = subscription;
+        return made == null ? entries.store().near() : made.cache();
+    }
+
+    public void reportTo(Reporter reporter) {
+        reporter.add(entries.store().namespace(), entries.statistics().activity(), this::status);
+    }
+
+    private Reporter.Status status() {
+        var made = subscription;
+        boolean isLocal = made != null && !made.isTooOld();
+        var near = settings.ofSharedValues().get(CacheSetting.NEAR_CACHE);
+        var shared =
+                near == NearSettings.Mode.OFF ? "shared" : "near-" + near.name().toLowerCase(Locale.ROOT);
+        return new Reporter.Status(
+                isLocal ? InstanceReport.Cache.LOCAL : shared,
+                settings.describe(isLocal),
+                made == null ? 0 : made.cache().localEntries(),
+                cache.isClosed());
+    }
+
+    public synchronized void close() {
+        if (subscription != null) {
+            subscription.close();
+        }
+    }
+}

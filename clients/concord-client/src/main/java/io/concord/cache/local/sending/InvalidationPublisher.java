@@ -1,0 +1,282 @@
+package io.concord.cache.local.sending;
+
+import io.concord.cache.backend.Backplane;
+import io.concord.cache.backend.Backplane.PlannedEviction;
+import io.concord.cache.backend.Backplane.WriteIntent;
+import io.concord.cache.backend.Stages;
+import io.concord.cache.local.subscription.Subscriber;
+import io.concord.cache.local.values.CacheCursor.Mode;
+import io.concord.cache.local.values.LeasedValues;
+import io.concord.cache.local.values.SubscriberSafeguard;
+import io.concord.core.operation.Notice;
+import io.concord.jcache.api.DropReason;
+import io.concord.transport.runtime.Timer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Builds the messages that tell other instances of one cache manager's evictions, and applies them in this instance. These are the
+ * notices, and the write intents that precede a commit. Thread-safe.
+ */
+public final class InvalidationPublisher implements Backplane {
+    private static final CompletableFuture<Boolean> DONE = CompletableFuture.completedFuture(true);
+
+    private final Subscriber subscriber;
+    private final Outbox outbox;
+    private final Timer timer;
+    private final Set<SubscriberSafeguard> safeguards;
+    private final SharedWriteIntent shared;
+    private final CommitPace blockedCommits = new CommitPace();
+    private final AtomicLong numbers = new AtomicLong();
+    private final Set<Announced> open = ConcurrentHashMap.newKeySet();
+
+    // Justification: each manager has its own, and removes the value after each use.
+    @SuppressWarnings("ThreadLocalUsage")
+    private final ThreadLocal<@Nullable List<OwnChange>> collecting = new ThreadLocal<>();
+
+    public InvalidationPublisher(
+            Subscriber subscriber, Outbox outbox, Timer timer, Set<SubscriberSafeguard> safeguards) {
+        this.safeguards = safeguards;
+        this.subscriber = subscriber;
+        this.outbox = outbox;
+        this.timer = timer;
+        this.shared = new SharedWriteIntent(subscriber, timer, this);
+    }
+
+    /** Returns whether a step of {@link #atomically} runs on this thread. */
+    public boolean isCollecting() {
+        return collecting.get() != null;
+    }
+
+    public void evict(OwnChange change) {
+        var step = collecting.get();
+        if (step == null) {
+            send(List.of(change), List.of());
+        } else {
+            step.add(change);
+        }
+    }
+
+    @Override
+    public CompletionStage<Boolean> atomically(Runnable step, List<WriteIntent> ended) {
+        var before = collecting.get();
+        var changes = new ArrayList<OwnChange>();
+        collecting.set(changes);
+        try {
+            step.run();
+        } finally {
+            collecting.set(before);
+        }
+        return send(changes, ended);
+    }
+
+    /** Invalidates a key in this instance alone, so that its loads under way are refused, too. */
+    public void invalidateHere(LeasedValues cache, int name) {
+        subscriber.step(now -> {
+            cache.cursor.ownTick = subscriber.reader.tick();
+            cache.invalidate(name, cache.cursor.ownTick, DropReason.ROLLBACK);
+            subscriber.state().advance(cache);
+        });
+    }
+
+    public void end(Announced announced) {
+        send(List.of(), List.of(announced));
+    }
+
+    private CompletionStage<Boolean> send(List<OwnChange> changes, List<WriteIntent> intents) {
+        var keys = new NoticeKeys();
+        changes.forEach(change -> keys.add(change.cache, change.names, change.check.digest()));
+        var ended = new ArrayList<Announced>();
+        for (var one : intents) {
+            var own = one instanceof GuardedBlock guarded ? guarded.block() : one;
+            if (own instanceof Announced announced && open.remove(announced)) {
+                ended.add(announced);
+                keys.addAll(announced.keys);
+            }
+        }
+        applyHere(changes, keys, ended);
+        changes.forEach(OwnChange::applied);
+
+        CompletionStage<Boolean> sent = DONE;
+        if (changes.isEmpty()) {
+            ended.forEach(one -> one.stop().thenRun(one::end));
+        } else {
+            sent = notice(changes, keys, ended);
+        }
+        for (var one : intents) {
+            var guard = one instanceof GuardedBlock guarded ? guarded.guard() : one;
+            if (guard instanceof SharedWriteIntent.Commit commit) {
+                sent.thenRun(commit::release);
+            }
+        }
+        return sent;
+    }
+
+    /** A put is checked without this writer's own write intents, and before any change of its notice is recorded. */
+    private void applyHere(List<OwnChange> changes, NoticeKeys keys, List<Announced> ended) {
+        if (keys.caches().isEmpty()) {
+            return;
+        }
+        subscriber.step(now -> {
+            ended.forEach(one -> one.unblock.run());
+            long tick = subscriber.reader.tick();
+            changes.forEach(change -> change.takeStamp(tick));
+            keys.invalidate(tick, cache -> hasOnlyPuts(cache, changes, ended));
+            keys.caches().forEach(subscriber.state()::advance);
+        });
+    }
+
+    /** Returns whether this instance stores a value for each key that a notice has in a cache. */
+    private static boolean hasOnlyPuts(LeasedValues cache, List<OwnChange> changes, List<Announced> ended) {
+        return changes.stream().allMatch(change -> !change.cache.equals(cache) || change.storesValue())
+                && ended.stream().noneMatch(one -> one.keys.caches().contains(cache));
+    }
+
+    /**
+     * Sends a notice with the ends of the write intents, so that the next load of any instance is stored. Its timeout starts now, so
+     * the timeouts of the write intents do not add to it.
+     */
+    private CompletionStage<Boolean> notice(List<OwnChange> changes, NoticeKeys keys, List<Announced> ended) {
+        var pending = new PendingNotice(new Notice(Notice.PLAIN, keys.parts(), List.of()), keys.caches(), true);
+        outbox.admit(pending);
+        Stages.all(ended, Announced::stop).thenRun(() -> {
+            if (ended.size() == 1 && covers(ended.get(0), changes, keys)) {
+                replaceNotice(ended.get(0), pending);
+            } else {
+                ended.forEach(one -> one.endWith(pending));
+                outbox.send(pending);
+            }
+        });
+        return pending.arrived().handle((term, failure) -> complete(changes, term, failure));
+    }
+
+    private static boolean covers(Announced block, List<OwnChange> changes, NoticeKeys keys) {
+        return block.replacesNoticeIn != null
+                && block.keys.containsAll(keys)
+                && changes.stream().noneMatch(change -> change.check.isStrict());
+    }
+
+    /**
+     * No instance stores blocked keys before their end. A new leader forgets them, but allows no store until this lease is over. So the
+     * writer waits only for the block, unless the leader may have lost it. The end need not be awaited, and can travel with the next block.
+     */
+    private void replaceNotice(Announced block, PendingNotice notice) {
+        block.end();
+        block.whenAnswered().thenAccept(term -> {
+            boolean hasHeld = block.isOpenIn(subscriber.leasedTerm(notice.caches), subscriber.connection.nanoTime());
+            if (subscriber.state().equals(block.replacesNoticeIn)
+                    && (hasHeld || !safeguards.contains(SubscriberSafeguard.NOTICE_AFTER_LOST_BLOCK))) {
+                notice.confirmed.complete(term);
+            } else {
+                outbox.send(notice);
+            }
+        });
+    }
+
+    /** A cache that is relayed after the commit is cleared before any instance shares it. */
+    private static boolean complete(List<OwnChange> changes, @Nullable Long term, @Nullable Throwable failure) {
+        boolean isWhole = true;
+        for (var change : changes) {
+            boolean wasRelayed = term != null && term != Outbox.REFUSED && change.cache.cursor.mode == Mode.RELAYED;
+            if (failure == null) {
+                change.wasRelayed.complete(wasRelayed);
+                isWhole &= wasRelayed;
+            } else {
+                change.wasRelayed.completeExceptionally(failure);
+            }
+        }
+        return isWhole;
+    }
+
+    @Override
+    public WriteIntent announce(List<PlannedEviction> changes) {
+        var caches = new ArrayList<LeasedValues>(changes.size());
+        changes.forEach(change -> caches.add(((NoticeSource) change.store()).values()));
+        var commit = shared.useIfBusy(caches);
+        if (!isWorthABlock(changes)) {
+            return commit != null ? commit : begin(changes, false);
+        }
+        var block = beginBlock(changes, true);
+        return new GuardedBlock(block, commit != null ? commit : block.sendGuard());
+    }
+
+    /**
+     * No caller waits for the end of a block, so another instance does not store a load or put that directly follows the call. That
+     * price is worth paying only if the leader is far, and the caches may lose values.
+     */
+    private boolean isWorthABlock(List<PlannedEviction> changes) {
+        return (outbox.distance.isFar() || !safeguards.contains(SubscriberSafeguard.NEAR_WRITERS_NOTIFY))
+                && changes.stream()
+                        .allMatch(change -> change.isCertain()
+                                && ((NoticeSource) change.store()).retention().evictsInDoubt());
+    }
+
+    /**
+     * A block that the other instances confirm while the database commits. The commit waits only for the guard, with which the leader
+     * evicts the keys if this instance dies. So a dead subscriber delays no row lock.
+     */
+    private record GuardedBlock(Announced block, WriteIntent guard) implements WriteIntent {
+        @Override
+        public CompletionStage<?> arrived() {
+            return guard.arrived();
+        }
+    }
+
+    /** See {@link Notice#isShared}. */
+    public Announced beginShared(NoticeKeys onCrash) {
+        return begin(-numbers.incrementAndGet(), new NoticeKeys(), onCrash, false);
+    }
+
+    @Override
+    public WriteIntent block(List<PlannedEviction> changes) {
+        return begin(changes, true);
+    }
+
+    @Override
+    public WriteIntent blockForCommit(List<PlannedEviction> changes) {
+        return beginBlock(changes, blockedCommits.noteCommit(subscriber.connection.nanoTime()));
+    }
+
+    private Announced beginBlock(List<PlannedEviction> changes, boolean replacesNotice) {
+        var state = subscriber.state();
+        var block = begin(changes, true);
+        block.replacesNoticeIn = replacesNotice ? state : null;
+        return block;
+    }
+
+    private Announced begin(List<PlannedEviction> changes, boolean awaits) {
+        var keys = new NoticeKeys();
+        var onCrash = new NoticeKeys();
+        for (var change : changes) {
+            var entries = (NoticeSource) change.store();
+            (change.isCertain() ? keys : onCrash).add(entries.values(), entries.namesOf(change.scope()));
+        }
+        return begin(numbers.incrementAndGet(), keys, onCrash, awaits);
+    }
+
+    private Announced begin(long number, NoticeKeys keys, NoticeKeys onCrash, boolean awaits) {
+        var announced = new Announced(number, keys, onCrash, awaits, outbox);
+        open.add(announced);
+        announced.expireBy(timer, () -> end(announced));
+        announced.begin(subscriber.connection.nanoTime());
+        return announced;
+    }
+
+    /** Gives the present leader the open write intents that it lacks. */
+    public CompletionStage<?> repeatWriteIntents() {
+        long now = subscriber.connection.nanoTime();
+        return CompletableFuture.allOf(
+                open.stream().map(one -> one.repeat(subscriber.term(), now)).toArray(CompletableFuture<?>[]::new));
+    }
+
+    /** Ends the shared write intent, unless a transaction still needs it. */
+    public void close() {
+        shared.retire();
+    }
+}

@@ -1,0 +1,156 @@
+package io.concord.cache.local.sending;
+
+import io.concord.cache.backend.Backplane;
+import io.concord.cache.local.subscription.Subscriber;
+import io.concord.cache.local.values.LeasedValues;
+import io.concord.transport.runtime.Timer;
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Saves an instance that commits often the request to the leader before each commit. Its transactions share one write intent, which
+ * tells the leader to clear their caches if the instance dies. A commit that outlasts this clear is covered by the next one, a minute
+ * later. Thread-safe.
+ */
+final class SharedWriteIntent {
+    private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /** Leaves the last transaction half a minute until the write intent expires. */
+    private static final long AGE_NANOS_MAX = TimeUnit.SECONDS.toNanos(20);
+
+    /** A write intent for more caches would make a death too expensive. */
+    private static final int CACHES_MAX = 64;
+
+    private final Subscriber subscriber;
+    private final Timer timer;
+    private final InvalidationPublisher publisher;
+    private final CommitPace pace = new CommitPace();
+
+    // Guarded by this.
+    private @Nullable Use present;
+    private boolean isBeginning;
+    private long busyNanos;
+
+    /**
+     * One standing request that the leader clear some caches if this instance dies, with a count of its users. The users are the
+     * transactions that rely on this write intent, and the enclosing class until it retires the write intent.
+     */
+    private final class Use {
+        private final Announced announced;
+        private final long beganNanos;
+        private int users = 1;
+
+        private Use(Announced announced, long beganNanos) {
+            this.announced = announced;
+            this.beganNanos = beganNanos;
+        }
+
+        private void release() {
+            boolean isLast;
+            synchronized (SharedWriteIntent.this) {
+                isLast = --users == 0;
+            }
+            if (isLast) {
+                publisher.end(announced);
+            }
+        }
+    }
+
+    /** One transaction that sends no request before its commit, because it relies on a {@link Use}. */
+    static final class Commit implements Backplane.WriteIntent {
+        private final Use use;
+
+        private Commit(Use use) {
+            this.use = use;
+        }
+
+        @Override
+        public CompletionStage<?> arrived() {
+            return use.announced.arrived();
+        }
+
+        /** Call it once, when the transaction's notice has ended. */
+        void release() {
+            use.release();
+        }
+    }
+
+    SharedWriteIntent(Subscriber subscriber, Timer timer, InvalidationPublisher publisher) {
+        this.subscriber = subscriber;
+        this.timer = timer;
+        this.publisher = publisher;
+    }
+
+    /** Notes a commit. Returns null if it needs a write intent of its own. */
+    @Nullable Commit useIfBusy(List<LeasedValues> caches) {
+        for (var cache : caches) {
+            if (cache.cursor.announcesEachCommit) {
+                return null;
+            }
+        }
+        long now = subscriber.connection.nanoTime();
+        long term = subscriber.leasedTerm(caches);
+        var next = new NoticeKeys();
+        synchronized (this) {
+            boolean isBusy = pace.noteCommit(now);
+            busyNanos = isBusy ? now : busyNanos;
+            var known = present;
+            boolean isYoung = known != null && now - known.beganNanos < AGE_NANOS_MAX;
+            if (known != null && isYoung && known.announced.caches.containsAll(caches)) {
+                boolean isAtLeader = term != 0 && known.announced.term() == term;
+                known.users += isAtLeader ? 1 : 0;
+                return isAtLeader ? new Commit(known) : null;
+            }
+            if (!isBusy || term == 0) {
+                return null;
+            }
+            Collection<LeasedValues> earlier = known != null && isYoung ? known.announced.caches : List.of();
+            if (isBeginning || earlier.size() + caches.size() > CACHES_MAX) {
+                return null;
+            }
+            isBeginning = true;
+            earlier.forEach(cache -> next.add(cache, List.of()));
+        }
+        caches.forEach(cache -> next.add(cache, List.of()));
+        var begun = new Use(publisher.beginShared(next), now);
+        replace(begun);
+        timer.after(IDLE_NANOS, () -> retireIfIdle(begun));
+        return null;
+    }
+
+    private void retireIfIdle(Use use) {
+        boolean isIdle;
+        synchronized (this) {
+            if (use != present) {
+                return;
+            }
+            long now = subscriber.connection.nanoTime();
+            isIdle = now - busyNanos >= IDLE_NANOS || now - use.beganNanos >= AGE_NANOS_MAX + IDLE_NANOS;
+        }
+        if (isIdle) {
+            retire();
+        } else {
+            timer.after(IDLE_NANOS, () -> retireIfIdle(use));
+        }
+    }
+
+    /** Ends the write intent after its last transaction. */
+    void retire() {
+        replace(null);
+    }
+
+    private void replace(@Nullable Use next) {
+        Use before;
+        synchronized (this) {
+            before = present;
+            present = next;
+            isBeginning &= next == null;
+        }
+        if (before != null) {
+            before.release();
+        }
+    }
+}
