@@ -11,6 +11,7 @@ INDEX = "docs/README.md"
 PAGE_LINK = re.compile(r"]\(([^)#:]+\.md)\)")
 # A link to a source file or a folder: it has no scheme, and names no page and no picture.
 SOURCE_LINK = re.compile(r"(?<=]\()([^)#:\s]+?)(?<!\.md)(?<!\.png)(?<!\.svg)/?(?=\))")
+SHORT_CODE = re.compile(r"<code>(?=[^<\s]{1,16}</code>)")
 CODE = r"^```(?s:.*?)^```"
 ITEM = r"^(?P<marker>- |\d+\. )(?P<first>.*\n)(?P<further>(?:(?:  .*)?\n)*)"
 LINE_BEFORE_LIST = r"^(?P<before>.+\n)(?=- )"
@@ -44,13 +45,14 @@ def on_config(config):
 
 
 def on_files(files, config):
-    """Adds a page for each linked source file and folder, because a browser would only download the file."""
+    """Adds the style sheet, and a page for each linked source file and folder, because a browser would only download the file."""
     for page in files.documentation_pages():
         for link in SOURCE_LINK.findall(page.content_string):
             name = posixpath.normpath(posixpath.join(posixpath.dirname(page.src_uri), link))
             source = Path(config.docs_dir, name)
             if source.exists() and not files.get_file_from_path(name + ".md"):
                 files.append(File.generated(config, name + ".md", content=f"# {source.name}\n\n{show(source)}"))
+    files.append(File.generated(config, "tables.css", abs_src_path=str(Path(__file__).with_name("tables.css"))))
 
 
 def show(source):
@@ -75,6 +77,11 @@ def on_page_markdown(markdown, page, **_):
     if page.file.generated_by:
         return markdown
     return LIST_PART.sub(adapt, SOURCE_LINK.sub(r"\1.md", markdown))
+
+
+def on_page_content(html, **_):
+    """Marks the code that tables.css keeps on one line."""
+    return SHORT_CODE.sub('<code class="short">', html)
 
 
 def adapt(part):

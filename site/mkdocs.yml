@@ -11,6 +11,7 @@ not_in_nav: |
   *.md
   !/docs/**/*.md
 hooks: [hooks.py]
+extra_css: [tables.css]
 
 # Each warning fails the build.
 strict: true

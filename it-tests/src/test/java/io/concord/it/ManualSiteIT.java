@@ -33,6 +33,16 @@ class ManualSiteIT {
             Map.entry("certificate", "operations/tls"),
             Map.entry("cluster down", "caches/outages"),
             Map.entry("distributed lock", "coordination/coordination"),
+            Map.entry("stampede", "reference/cache-loads"),
+            Map.entry("thundering herd", "reference/cache-loads"),
+            Map.entry("write-through", "caches/jcache"),
+            Map.entry("read-through", "caches/jcache"),
+            Map.entry("invalidation", "caches/evictions"),
+            Map.entry("cache-aside", "caches/direct-puts"),
+            Map.entry("refresh-ahead", "caches/size-and-expiry"),
+            Map.entry("client-side caching", "reference/near-cache-modes"),
+            Map.entry("maxmemory", "shared/memory"),
+            Map.entry("fencing token", "coordination/coordination"),
             Map.entry("rate limit", "shared/rate-limits"));
 
     /** An element or a style that makes the browser load an address with a host. */
