@@ -1,13 +1,13 @@
 package io.concord.jcache;
 
 import io.concord.cache.cluster.Exceptions;
+import io.concord.cache.codec.Codecs;
+import io.concord.cache.codec.filter.SerialSettings;
 import io.concord.core.model.Namespace;
 import io.concord.core.operation.DataOperation;
 import io.concord.core.operation.Reply;
 import io.concord.core.protocol.batch.BatchOperation;
 import io.concord.embedded.EmbeddedConcord;
-import io.concord.cache.codec.Codecs;
-import io.concord.cache.codec.filter.SerialSettings;
 import io.concord.jcache.foreign.EhcacheFile;
 import io.concord.settings.ClientSettings;
 import io.concord.settings.NearSettings;

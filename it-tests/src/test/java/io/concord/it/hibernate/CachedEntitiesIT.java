@@ -3,11 +3,11 @@ package io.concord.it.hibernate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.concord.it.BesideSharedCluster;
 import io.concord.cache.codec.Codecs;
 import io.concord.cache.codec.filter.MethodClasses;
 import io.concord.cache.codec.filter.SerialSettings;
 import io.concord.cache.codec.values.ValueCodec;
+import io.concord.it.BesideSharedCluster;
 import jakarta.persistence.Basic;
 import jakarta.persistence.ElementCollection;
 import jakarta.persistence.Entity;

@@ -27,6 +27,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -147,7 +148,7 @@ final class NaiveStore {
                             .thenComparing(EntryName::key));
             due.filter(name -> seen.namespace() == null || name.namespace().equals(seen.namespace()))
                     .forEachOrdered(name -> {
-                        if (ended.size() < bounds.removalsMax() || name.key().equals(seen.key())) {
+                        if (ended.size() < bounds.removalsMax() || Objects.equals(name.key(), seen.key())) {
                             ended.add(name);
                         }
                     });

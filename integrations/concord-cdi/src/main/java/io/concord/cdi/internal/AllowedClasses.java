@@ -1,8 +1,8 @@
 package io.concord.cdi.internal;
 
 import io.concord.cache.adapter.EngineManager;
-import io.concord.jcache.ConcordCachingProvider;
 import io.concord.cache.codec.reflect.DeclaredTypes;
+import io.concord.jcache.ConcordCachingProvider;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Set;

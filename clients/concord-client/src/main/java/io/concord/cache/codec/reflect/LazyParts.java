@@ -79,7 +79,7 @@ public final class LazyParts {
         return kindOf(object) != Kind.PLAIN && isNotLoaded(object, Collections.newSetFromMap(new IdentityHashMap<>(2)));
     }
 
-    /** @throws CacheException if this part of a key {@link #isNotLoaded(Object)} */
+    /** Throws a {@link CacheException} if this part of a key {@linkplain #isNotLoaded(Object) is not loaded}. */
     public static void requireLoaded(Object part) {
         if (isNotLoaded(part)) {
             throw new CacheException("a key is or holds a lazy "

@@ -26,7 +26,11 @@ import org.jspecify.annotations.Nullable;
  * @param fields the instance fields, or else the constants
  */
 public record ObjectShape(@Nullable Constructor<?> blank, List<Field> fields) {
-    /** @throws CacheException if the fields of the class cannot be read */
+    /**
+     * Examines a class.
+     *
+     * @throws CacheException if the fields of the class cannot be read
+     */
     public static ObjectShape of(Class<?> type) {
         try {
             var hasEquals = hasEquals(type);

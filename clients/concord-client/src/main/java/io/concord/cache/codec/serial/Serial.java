@@ -52,7 +52,7 @@ public record Serial(AllowList allowed, ClassLoader loader, SerialSettings setti
         return write(value, false);
     }
 
-    /** @param isBeanTree whether the value is a {@link BeanTree}, which is read back only if it may exceed a limit */
+    /** Serializes a value. A {@link BeanTree} is read back only if it may exceed a limit. */
     public Form write(Object value, boolean isBeanTree) {
         var bytes = buffer();
         try (var out = new ValueOutput(bytes, this)) {
