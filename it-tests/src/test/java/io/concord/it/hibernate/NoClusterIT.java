@@ -182,9 +182,9 @@ class NoClusterIT {
             assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(TIMEOUT);
             assertThat(warnings)
                     .extracting(LogRecord::getMessage)
-                    .singleElement()
-                    .asString()
-                    .contains("runs uncached", remedy);
+                    .satisfiesExactly(
+                            first -> assertThat(first).contains("runs uncached", remedy),
+                            second -> assertThat(second).contains("other instances can return stale values"));
             assertThat(warnings.get(0).getThrown()).isNull();
         }
 
