@@ -6,13 +6,20 @@ import java.util.stream.Stream;
 import org.springframework.beans.factory.config.DestructionAwareBeanPostProcessor;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.PriorityOrdered;
 
 /** Applies the {@link ShutdownOrder} to each bean with a connection, such as the Java client or a provider of flags. */
-final class ConnectionsLast implements DestructionAwareBeanPostProcessor {
+final class ConnectionsLast implements DestructionAwareBeanPostProcessor, PriorityOrdered {
     private final ConfigurableApplicationContext context;
 
     ConnectionsLast(ConfigurableApplicationContext context) {
         this.context = context;
+    }
+
+    /** Spring creates this bean before the maker of proxies, which would create the application's advisors too early for it. */
+    @Override
+    public int getOrder() {
+        return LOWEST_PRECEDENCE;
     }
 
     @Override
