@@ -33,6 +33,8 @@ public class CheckedOutput extends ObjectOutputStream {
     private int depthReached = 1;
     private boolean isExtended;
 
+    // Justification: no subclass overrides enableReplaceObject, which only sets a flag.
+    @SuppressWarnings("this-escape")
     public CheckedOutput(OutputStream out, AllowList allowed) throws IOException {
         super(out);
         this.allowed = allowed;

@@ -13,11 +13,12 @@ import java.lang.reflect.Proxy;
 
 /** Reads serialized objects through a filter, with the classes of one class loader. */
 public class FilteredInput extends ObjectInputStream {
-
     private final ClassLoader loader;
     private final AllowList allowed;
     private final SerialFilter filter;
 
+    // Justification: setObjectInputFilter is final, and calls no method of a subclass.
+    @SuppressWarnings("this-escape")
     public FilteredInput(InputStream in, ClassLoader loader, AllowList allowed, SerialFilter filter)
             throws IOException {
         super(in);
