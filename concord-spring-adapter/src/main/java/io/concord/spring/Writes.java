@@ -201,7 +201,7 @@ record Writes(
     }
 
     /**
-     * A listener or a flush can make a change after the transaction's write intent. With {@code on-unavailable=rollback}, that change needs an
+     * A listener or a flush can make a change after the transaction's write intent. With {@code on-unavailable=rollback}, that change needs a
      * write intent of its own, and its failure must stop the commit, whatever the error handler does.
      */
     private boolean sendDuringCommit(Write write, CacheTransaction transaction, BooleanSupplier send) {

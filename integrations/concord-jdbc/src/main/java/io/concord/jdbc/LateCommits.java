@@ -68,7 +68,7 @@ final class LateCommits implements AutoCloseable {
         try {
             return lists.commit(write.tables(), write.unlisted(), true);
         } catch (RuntimeException e) {
-            LOG.log(System.Logger.Level.DEBUG, "The cluster has not taken the announcement of " + write.tables(), e);
+            LOG.log(System.Logger.Level.DEBUG, "The cluster has not taken the write intent of " + write.tables(), e);
             return () -> evict(write);
         }
     }

@@ -79,7 +79,7 @@ public final class Borrower implements AutoCloseable {
         });
     }
 
-    /** After an error, the state may have missed a recall, or wait for a request that was never sent. So the client gives up its loans. */
+    /** After an error, the state may have missed a recall, or wait for a request that was never sent. So the client gives up its read leases. */
     private void step(LongConsumer event) {
         try {
             stepAndSend(event);

@@ -97,19 +97,18 @@ public final class LocalInvocations<K, V> {
                             cache.access(key, entry.getValue());
                             yield Stages.DONE;
                         }
-                        case LOADED ->
-                            cache.results.hasKeyChanged(key, keyBefore)
-                                    ? Stages.DONE
-                                    : writes.store(
-                                                    key,
-                                                    entry.getValue(),
-                                                    cache.calls
-                                                            .beginPut(key, stamp)
-                                                            .asLoad())
-                                            .write();
+                        case LOADED -> storeLoad();
                         case SET -> create();
                         case REMOVED -> writes.delete(key);
                     });
+        }
+
+        private CompletionStage<?> storeLoad() {
+            if (cache.results.hasKeyChanged(key, keyBefore)) {
+                return Stages.DONE;
+            }
+            var load = cache.calls.beginPut(key, stamp).asLoad();
+            return writes.store(key, entry.getValue(), load).write();
         }
 
         /** Many processors remove an entry only if it exists. Another instance may have the entry, so this evicts it there. */
