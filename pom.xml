@@ -98,6 +98,7 @@
     <jgroups.version>5.4.13.Final</jgroups.version>
     <spring-framework.version>7.0.10</spring-framework.version>
     <reactor.version>3.8.8</reactor.version>
+    <redisson.version>4.8.0</redisson.version>
     <!-- As Spring Integration has it. Spring Framework would take an older one. -->
     <micrometer.version>1.17.2</micrometer.version>
     <!-- The release that uses this version of Spring Framework. Only the modules for Spring Boot get it from Boot's BOM. -->

@@ -146,6 +146,11 @@
           <version>7.5.2.RELEASE</version>
         </dependency>
         <dependency>
+          <groupId>org.redisson</groupId>
+          <artifactId>redisson</artifactId>
+          <version>${redisson.version}</version>
+        </dependency>
+        <dependency>
           <groupId>tools.jackson.core</groupId>
           <artifactId>jackson-databind</artifactId>
           <version>${jackson.version}</version>

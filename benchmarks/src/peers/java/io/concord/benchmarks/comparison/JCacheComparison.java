@@ -19,6 +19,10 @@ public final class JCacheComparison {
     private static final int CALLERS = 16;
 
     private final Turns turns = new Turns();
+    /** The servers compile their code only after tens of thousands of calls. */
+    private final Turns counterTurns = new Turns(60, 7, 500);
+
+    private final List<Supplier<Trial>> counters = new ArrayList<>();
     private final List<String> products = new ArrayList<>();
     private final Map<String, List<Supplier<Trial>>> rows = new LinkedHashMap<>();
 
@@ -46,11 +50,13 @@ public final class JCacheComparison {
         addProduct("Caffeine", JCacheProvider::caffeine);
         addProduct("Hazelcast", () -> JCacheProvider.hazelcast(hazelcast));
         var table = new Table("calls a second", products);
-        turns.measure(
-                List.copyOf(rows.values()),
-                row -> row.stream().map(Supplier::get).toList(),
-                table);
+        turns.measure(List.copyOf(rows.values()), JCacheComparison::newTrials, table);
+        counterTurns.measure(List.of(counters), JCacheComparison::newTrials, table);
         table.print();
+    }
+
+    private static List<Trial> newTrials(List<Supplier<Trial>> row) {
+        return row.stream().map(Supplier::get).toList();
     }
 
     private void addProduct(String name, Supplier<JCacheProvider> providers) throws Exception {
@@ -62,7 +68,8 @@ public final class JCacheComparison {
         addCell("misses, read-through", name, caller -> readThrough.call(Work.MISSES, caller));
         addCell("misses, `get` and `put`", name, caller -> direct.call(Work.MISSES, caller));
         addCell("1 in 100 removes a popular row", name, caller -> direct.call(Work.POPULAR_CHANGES, caller));
-        addCell("`invoke` on one shared key", name, counter(providers));
+        var counter = counter(providers);
+        counters.add(() -> new CacheTrial("`invoke` on one shared key", name, CALLERS, counter));
     }
 
     private void addCell(String row, String product, IntPredicate call) {

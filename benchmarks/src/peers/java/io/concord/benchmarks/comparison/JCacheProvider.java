@@ -9,6 +9,10 @@ import javax.cache.Cache;
 import javax.cache.configuration.MutableConfiguration;
 import org.ehcache.config.builders.ResourcePoolsBuilder;
 import org.ehcache.jsr107.EhcacheCachingProvider;
+import org.redisson.Redisson;
+import org.redisson.config.Config;
+import org.redisson.jcache.JCachingProvider;
+import org.redisson.jcache.configuration.RedissonConfiguration;
 
 /** The provider of JCache in one instance of an application. */
 interface JCacheProvider {
@@ -27,6 +31,21 @@ interface JCacheProvider {
         // Otherwise a failed call would count as a fast one.
         properties.setProperty("concord.client.on-unavailable", "fail");
         return new ConcordCachingProvider().getCacheManager(concord.uri(), null, properties)::createCache;
+    }
+
+    static JCacheProvider concordWithoutPreset(Servers.Secured concord) {
+        return new ConcordCachingProvider().getCacheManager(concord.uri(), null, concord.properties())::createCache;
+    }
+
+    static JCacheProvider redisson(Cluster redis) {
+        var settings = new Config();
+        settings.useSingleServer().setAddress(redis.addresses("redis://"));
+        var client = Redisson.create(settings);
+        // Redisson keeps one manager for each class loader.
+        var manager =
+                new JCachingProvider().getCacheManager(null, new ClassLoader(Catalogue.class.getClassLoader()) {});
+        return (name, configuration) ->
+                manager.createCache(name, RedissonConfiguration.fromInstance(client, configuration));
     }
 
     static JCacheProvider ehcache() {

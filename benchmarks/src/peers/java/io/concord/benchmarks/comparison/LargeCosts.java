@@ -20,7 +20,7 @@ record LargeCosts(LargeSize size, Figures results, Figures details) {
         server.settle();
         double pause = cycle("first", server, data, writer);
 
-        long written = server.usage.writtenBytes();
+        long written = server.disk.writtenBytes();
         long puts = data.puts();
         double background = server.backgroundSeconds();
         pause = Math.max(pause, cycle("second", server, data, writer));
@@ -30,7 +30,7 @@ record LargeCosts(LargeSize size, Figures results, Figures details) {
         details.put("processor seconds of a snapshot", snapshotSeconds);
         results.put(
                 "bytes written to disk for each byte put",
-                (server.usage.writtenBytes() - written) / cyclePuts / size.entryBytes());
+                (server.disk.writtenBytes() - written) / cyclePuts / size.entryBytes());
 
         double putSeconds = cyclePuts * secondsOfPut(server, data, writer);
         results.put(
@@ -56,15 +56,15 @@ record LargeCosts(LargeSize size, Figures results, Figures details) {
 
     private double secondsOfPut(LargeServer server, Dataset data, Dataset.Writer writer) throws Exception {
         double before = servingSeconds(server);
-        long written = server.usage.writtenBytes();
+        long written = server.disk.writtenBytes();
         long putsBefore = data.puts();
         report("without a snapshot", SteadyPuts.during(data, writer, SteadyPuts::letRun));
         double puts = (double) (data.puts() - putsBefore);
         double seconds = (servingSeconds(server) - before) / puts;
         details.put("processor milliseconds of a steady put", seconds * 1e3);
-        details.put(
-                "bytes written for each byte of a steady put, without snapshots",
-                (server.usage.writtenBytes() - written) / puts / size.entryBytes());
+        results.put(
+                "the same for single puts, without snapshots",
+                (server.disk.writtenBytes() - written) / puts / size.entryBytes());
         return seconds;
     }
 

@@ -18,12 +18,14 @@ abstract class LargeServer {
     final Path data;
     final Child child;
     final ProcessUsage usage;
+    final Disk disk;
 
     LargeServer(Machine machine, String name, ProcessBuilder command) throws IOException {
         this.machine = machine;
         this.data = Files.createDirectories(machine.path(name));
         this.child = machine.start(newLog(machine, name), command);
         this.usage = new ProcessUsage(child.process().pid());
+        this.disk = new Disk(data);
     }
 
     abstract Dataset.Writer writer();

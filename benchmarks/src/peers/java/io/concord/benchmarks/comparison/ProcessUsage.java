@@ -36,11 +36,6 @@ record ProcessUsage(long pid) {
                 .sum();
     }
 
-    /** Includes the children that have ended. */
-    long writtenBytes() throws IOException {
-        return Long.parseLong(Files.readString(path("io")).replaceFirst("(?s).*\nwrite_bytes: (\\d+).*", "$1"));
-    }
-
     /** Returns the size of a directory, and of the deleted files that the process keeps open. */
     long diskBytes(Path directory) {
         return size(directory.toFile())
