@@ -183,6 +183,7 @@
             <configuration>
               <!-- These tests use nothing that differs between the versions. -->
               <excludes>
+                <exclude>AccessListsTest</exclude>
                 <exclude>AdapterArchitectureTest</exclude>
                 <exclude>OutageTest</exclude>
                 <exclude>RestartTest</exclude>
