@@ -8,6 +8,7 @@ import io.concord.core.model.ChangeEvent;
 import io.concord.core.operation.Transaction;
 import io.concord.core.state.Keyspace;
 import io.concord.raft.consensus.Entry;
+import io.concord.raft.consensus.MembershipCodec;
 import io.concord.raft.storage.DurableStorage;
 import io.concord.raft.storage.FileDisk;
 import java.io.IOException;
@@ -74,20 +75,26 @@ final class CommittedLog {
     }
 
     private void play(Entry entry) {
-        if (entry.kind() != Entry.Kind.COMMAND) {
-            return;
-        }
-        var command = CommandCodec.decode(entry.data());
-        var applied = keyspace.apply(entry.timeMillis(), command);
-        if (command instanceof Command.Tick) {
-            applied.commits().forEach(commit -> commit.forEach(this::expired));
-        } else if (command instanceof Command.Write write && !applied.reply().replayed()) {
-            applied.commits().forEach(commit -> commit.forEach(event -> written(write, event)));
+        if (entry.kind() == Entry.Kind.MEMBERSHIP) {
+            keyspace.reach(MembershipCodec.decode(entry.data()).formatLevel());
+        } else if (entry.kind() == Entry.Kind.COMMAND) {
+            var command = CommandCodec.decode(entry.data());
+            var applied = keyspace.apply(entry.timeMillis(), command);
+            applied.commits().forEach(commit -> commit.forEach(event -> note(command, event)));
         }
     }
 
-    private void expired(ChangeEvent event) {
-        var previous = ((ChangeEvent.EntryExpired) event).previous();
+    /** An entry expires with a tick, or just before a write. */
+    private void note(Command command, ChangeEvent event) {
+        if (event instanceof ChangeEvent.EntryExpired expiry) {
+            expired(expiry);
+        } else if (command instanceof Command.Write write) {
+            written(write, event);
+        }
+    }
+
+    private void expired(ChangeEvent.EntryExpired event) {
+        var previous = event.previous();
         var end = new Expired(event.key().text(), previous.revision(), event.revision());
         expired.add(end);
         writes.add(new Witness.AppliedWrite(end.requestId(), end.key(), end.revision()));
