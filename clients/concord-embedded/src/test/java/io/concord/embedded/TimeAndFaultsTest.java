@@ -64,6 +64,16 @@ class TimeAndFaultsTest {
         assertThat(concord.entries().get("greeting")).isEmpty();
     }
 
+    /** On a warm server, the write and the advance often fall into the same millisecond. */
+    @Test
+    void an_advance_by_exactly_the_time_to_live_always_expires_the_entry(Concord concord) {
+        for (int i = 0; i < 500; i++) {
+            concord.entries().put("greeting", "hello", Ttl.of(HOUR));
+            store.advance(HOUR);
+            assertThat(concord.entries().get("greeting")).isEmpty();
+        }
+    }
+
     @Test
     void more_entries_expire_than_one_commit_removes(Concord concord) {
         CompletableFuture.allOf(IntStream.range(0, 3_000)

@@ -48,6 +48,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.jgroups.raft.Settable;
@@ -302,7 +303,11 @@ public final class RaftNode implements AutoCloseable {
             throw new IllegalStateException("only a node without other members can skip time");
         }
         member.skip(time.toMillis());
-        return Ticker.expireAll(log::appendOwn, clock);
+        // A deadline is one millisecond after its time to live, so the tick must not share the millisecond of the last
+        // write.
+        return new CompletableFuture<Boolean>()
+                .completeOnTimeout(true, 1, TimeUnit.MILLISECONDS)
+                .thenCompose(later -> Ticker.expireAll(log::appendOwn, clock));
     }
 
     /** Hands over leadership and leaves the cluster, so that the other members need not detect its absence. */
