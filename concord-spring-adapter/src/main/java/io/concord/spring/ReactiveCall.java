@@ -125,6 +125,8 @@ class ReactiveCall extends AsynchronousCall {
         try {
             within(this, signal);
         } catch (RuntimeException e) {
+            // The exception also skips the body's doFinally.
+            putBegun.complete(null);
             var waiting = lostEnd.getAndSet(null);
             if (waiting == null
                     || waiting.currentSubscriberCount() == 0

@@ -191,6 +191,8 @@ class ThrowingExpressionsTest {
                 .startsWith(values == Values.LOCAL ? new Object[] {"tea", "milk", "rum"} : new Object[] {"tea"});
     }
 
+    /** The result of a put in Spring 6 serves only one subscription, with any cache. */
+    @Tag("boot-4")
     @ParameterizedTest
     @EnumSource(Values.class)
     void a_retry_ends_too(Values values) {
