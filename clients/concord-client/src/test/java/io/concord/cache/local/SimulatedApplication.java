@@ -298,6 +298,11 @@ final class SimulatedApplication {
             if (connection.isPaused() || row.lockedBy != 0) {
                 return CompletableFuture.completedFuture(0L);
             }
+            if (change == Change.FILL_OR_EVICT && loadsByHand && values == Values.SHARED) {
+                // For shared values, the last of two puts after a miss wins. So a change must not look like the slow
+                // load.
+                return change(row, Change.EVICT);
+            }
             long began = world.now;
             if (change == Change.TRANSACTION || change == Change.BUSY_TRANSACTION) {
                 var transaction = begin(row, change == Change.BUSY_TRANSACTION);
