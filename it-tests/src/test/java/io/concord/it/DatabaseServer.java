@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -27,16 +26,18 @@ abstract class DatabaseServer implements AutoCloseable {
 
     abstract ServerProcess server();
 
-    /** Waits until the server accepts connections, and executes statements. */
+    /** Waits until the server accepts connections. */
+    final void awaitReady() {
+        await().atMost(Clusters.START_TIMEOUT)
+                .ignoreExceptions()
+                .failFast(() -> {
+                    assertThat(server().isAlive()).as(Files.readString(log())).isTrue();
+                })
+                .untilAsserted(() -> DriverManager.getConnection(url()).close());
+    }
+
     final void execute(String sql) throws SQLException {
-        try (var connection = await().atMost(Clusters.START_TIMEOUT)
-                        .ignoreExceptions()
-                        .failFast(() -> {
-                            assertThat(server().isAlive())
-                                    .as(Files.readString(log()))
-                                    .isTrue();
-                        })
-                        .until(() -> DriverManager.getConnection(url()), Objects::nonNull);
+        try (var connection = DriverManager.getConnection(url());
                 var statement = connection.createStatement()) {
             statement.execute(sql);
         }

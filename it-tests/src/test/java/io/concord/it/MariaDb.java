@@ -18,6 +18,7 @@ final class MariaDb extends DatabaseServer {
         awaitSuccess(run("mariadb-install-db", "--auth-root-authentication-method=normal", "--skip-test-db"));
         server = run(
                 "mariadbd", "--bind-address=127.0.0.1", "--port=" + port, "--socket=" + directory.resolve("socket"));
+        awaitReady();
     }
 
     @Override

@@ -32,6 +32,7 @@ final class Postgres extends DatabaseServer {
                 "--port=" + port,
                 "--unix_socket_directories=",
                 "--fsync=off");
+        awaitReady();
     }
 
     @Override

@@ -35,8 +35,6 @@ class PresetMoveIT {
     @Test
     void a_moved_cache_has_the_loads_of_a_new_one_and_never_a_stale_value() throws Exception {
         try (var database = new Postgres()) {
-            // This waits for the server.
-            database.execute("SELECT 1");
             move(database.url());
         }
     }
