@@ -181,9 +181,10 @@
             <id>spring-boot-3</id>
             <phase>test</phase>
             <configuration>
-              <!-- These tests use nothing that differs between the versions. -->
               <excludes>
+                <!-- This run lacks Spring Security. SpringVersionsIT tests the ACLs on Spring Boot 3. -->
                 <exclude>AccessListsTest</exclude>
+                <!-- These tests use nothing that differs between the versions. -->
                 <exclude>AdapterArchitectureTest</exclude>
                 <exclude>OutageTest</exclude>
                 <exclude>RestartTest</exclude>

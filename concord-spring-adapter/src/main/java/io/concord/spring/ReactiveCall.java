@@ -125,7 +125,7 @@ class ReactiveCall extends AsynchronousCall {
         try {
             within(this, signal);
         } catch (RuntimeException e) {
-            // The exception also skips the body's doFinally.
+            // Reactor now skips the doFinally in awaited(), which would complete this future.
             putBegun.complete(null);
             var waiting = lostEnd.getAndSet(null);
             if (waiting == null

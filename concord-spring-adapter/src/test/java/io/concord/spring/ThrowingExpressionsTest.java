@@ -191,7 +191,7 @@ class ThrowingExpressionsTest {
                 .startsWith(values == Values.LOCAL ? new Object[] {"tea", "milk", "rum"} : new Object[] {"tea"});
     }
 
-    /** The result of a put in Spring 6 serves only one subscription, with any cache. */
+    /** With Spring 6, a caller can subscribe only once to the {@code Flux} of a put, whatever the cache. */
     @Tag("boot-4")
     @ParameterizedTest
     @EnumSource(Values.class)

@@ -19,7 +19,7 @@ public final class JCacheComparison {
     private static final int CALLERS = 16;
 
     private final Turns turns = new Turns();
-    /** The servers compile their code only after tens of thousands of calls. */
+    /** Warms up longer, because the JIT compiler of a server needs tens of thousands of calls. */
     private final Turns counterTurns = new Turns(60, 7, 500);
 
     private final List<Supplier<Trial>> counters = new ArrayList<>();

@@ -63,7 +63,7 @@ record LargeCosts(LargeSize size, Figures results, Figures details) {
         double seconds = (servingSeconds(server) - before) / puts;
         details.put("processor milliseconds of a steady put", seconds * 1e3);
         results.put(
-                "the same for single puts, without snapshots",
+                "bytes written to disk for each byte of a single put, without snapshots",
                 (server.disk.writtenBytes() - written) / puts / size.entryBytes());
         return seconds;
     }

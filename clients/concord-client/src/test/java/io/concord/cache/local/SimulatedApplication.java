@@ -299,8 +299,7 @@ final class SimulatedApplication {
                 return CompletableFuture.completedFuture(0L);
             }
             if (change == Change.FILL_OR_EVICT && loadsByHand && values == Values.SHARED) {
-                // For shared values, the last of two puts after a miss wins. So a change must not look like the slow
-                // load.
+                // A slower load would overwrite this change. The manual states that limit in direct-puts.md.
                 return change(row, Change.EVICT);
             }
             long began = world.now;

@@ -303,8 +303,7 @@ public final class RaftNode implements AutoCloseable {
             throw new IllegalStateException("only a node without other members can skip time");
         }
         member.skip(time.toMillis());
-        // A deadline is one millisecond after its time to live, so the tick must not share the millisecond of the last
-        // write.
+        // An entry expires 1 ms after its time to live. So the clock must move on after the last write.
         return new CompletableFuture<Boolean>()
                 .completeOnTimeout(true, 1, TimeUnit.MILLISECONDS)
                 .thenCompose(later -> Ticker.expireAll(log::appendOwn, clock));

@@ -16,7 +16,7 @@ final class ConnectionsLast implements DestructionAwareBeanPostProcessor, Priori
         this.context = context;
     }
 
-    /** Spring creates this bean before the maker of proxies, which would create the application's advisors too early for it. */
+    /** Without a priority, Spring would look for advisors of this bean, and so create the application's configuration too early. */
     @Override
     public int getOrder() {
         return LOWEST_PRECEDENCE;
