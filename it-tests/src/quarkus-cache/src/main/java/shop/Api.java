@@ -172,7 +172,16 @@ public class Api {
             case "all" -> prices.dropAll();
             case "file" -> carts.as(CaffeineCache.class).put(id, CompletableFuture.completedFuture(prices.file()));
             case "cart" -> put.run();
-            case "at-shutdown" -> ExecutorRecorder.getCurrent().execute(() -> evictAfterContainer(id));
+            case "at-shutdown" ->
+                ExecutorRecorder.getCurrent().execute(() -> {
+                    awaitEndOfContainer();
+                    carts.invalidate(id).await().indefinitely();
+                });
+            case "until-shutdown" ->
+                ExecutorRecorder.getCurrent().execute(() -> prices.around(id, () -> {
+                    Gates.arrive(gate);
+                    awaitEndOfContainer();
+                }));
             case "refill" -> prices.refill(put);
             case "cart-if" -> carts.invalidateIf(id::equals).await().indefinitely();
             case "book" -> transaction.run(() -> Book.<Book>findById(id).price = "new");
@@ -184,11 +193,10 @@ public class Api {
     }
 
     /** Quarkus awaits its workers after the end of its container. */
-    private void evictAfterContainer(String id) {
+    private static void awaitEndOfContainer() {
         while (Arc.container() != null) {
             LockSupport.parkNanos(10_000_000);
         }
-        carts.invalidate(id).await().indefinitely();
     }
 
     /** Runs on the event loop. Appends the tenant and the thread that the caller has afterwards. */

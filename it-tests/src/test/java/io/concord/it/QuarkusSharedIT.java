@@ -42,15 +42,20 @@ class QuarkusSharedIT extends QuarkusContract {
 
     @Test
     @Order(Order.DEFAULT + 3)
-    void a_task_that_the_shutdown_awaits_can_evict() {
+    void tasks_that_the_shutdown_awaits_can_evict_directly_and_with_an_annotation() {
         await().atMost(WebProcess.TIMEOUT).ignoreExceptions().until(() -> {
             call(writer, "write/cart");
             return call(reader, "read/cart").equals("new");
         });
         call(writer, "write/at-shutdown");
+        call(writer, "write/until-shutdown?gate=" + id);
+        awaitArrivals(writer, 1);
+        await().atMost(WebProcess.TIMEOUT).until(() -> loadsOf(reader, () -> call(reader, "read/price")) == 0);
+        call(reader, "write/uncached");
 
         writer.close();
 
         assertThat(call(reader, "read/cart")).isEqualTo("absent");
+        assertThat(call(reader, "read/price")).isEqualTo("new");
     }
 }

@@ -13,6 +13,7 @@ import io.concord.jcache.api.Eviction;
 import io.concord.jcache.api.NearCacheStatistics;
 import io.concord.jcache.codec.NullValues;
 import io.concord.jcache.codec.NullValues.Null;
+import io.concord.spi.Failures;
 import io.quarkus.cache.runtime.caffeine.CaffeineCacheImpl;
 import io.quarkus.cache.runtime.caffeine.CaffeineCacheInfo;
 import io.smallrye.mutiny.Multi;
@@ -168,7 +169,13 @@ public final class QuarkusCache extends CaffeineCacheImpl {
     }
 
     private static Uni<Void> changing(Supplier<CompletionStage<?>> change) {
-        return Uni.createFrom().deferred(() -> new Subscriber().afterWrite(change.get()));
+        try {
+            return Uni.createFrom().deferred(() -> new Subscriber().afterWrite(change.get()));
+        } catch (IllegalStateException noContainer) {
+            // Quarkus awaits its workers after the end of its container. With JTA, Mutiny then accepts no callback.
+            Failures.join(change.get().toCompletableFuture());
+            return Uni.createFrom().voidItem();
+        }
     }
 
     @Override
