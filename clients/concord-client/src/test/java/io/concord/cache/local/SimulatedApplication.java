@@ -138,7 +138,8 @@ final class SimulatedApplication {
         this.world = world;
         this.members = new SimulatedMembers(world, formatLevel);
         members.onCommit = operation -> {
-            if (operation instanceof DataOperation.Invalidate put && put.tags().isEmpty()) {
+            // The removal of a shared entry can belong to an earlier change.
+            if (operation instanceof DataOperation.Invalidate put && put.tags().isEmpty() && !put.isOnlyEntry()) {
                 rows.stream()
                         .filter(row -> put.at().namespace().name().equals(row.cache)
                                 && put.at().key().text().endsWith(row.key))
