@@ -201,13 +201,13 @@ public record TransactionalCall(
                         .thenCompose(filled -> cache.discardUnless(filled.existing() == null, slot.scope())));
     }
 
-    /** A read that has given up can leave the stamp 0, with which the cluster would check nothing. */
+    /** A read that has failed or given up can leave the stamp 0, with which the cluster would check nothing. */
     private CompletionStage<FillResult> replace(EntrySlot slot, Object value, long stamp) {
         var tags = cache.policy.tags(slot.key(), value);
         if (!retention().evictsInDoubt() && !cache.store.isLocal()) {
             return slot.put(value, tags).thenApply(done -> new FillResult(true, null));
         }
-        return stamp != 0 || cache.store.isLocal() || !cache.availability.limitsReads()
+        return stamp != 0 || cache.store.isLocal()
                 ? slot.fill(value, tags, stamp, true)
                 : cache.store
                         .whenOpen()

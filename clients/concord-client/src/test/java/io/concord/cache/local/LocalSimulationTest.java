@@ -94,6 +94,28 @@ class LocalSimulationTest {
         assertThat(run(868, Setup.BY_HAND, Bug.NONE, ALL).oldValues).isEmpty();
     }
 
+    @Test
+    void a_put_after_the_failed_first_read_of_an_instance_undoes_no_eviction() {
+        var world = new World(1, Bug.NONE);
+        var application = new SimulatedApplication(world, FormatLevel.NINTH);
+        application.loadsByHand = true;
+        var starting = application.new Instance(Values.SHARED, ALL);
+        var writer = application.new Instance(Values.SHARED, ALL);
+        var tea = application.rows.get(0);
+        starting.connection.cutOffUntil = 7_000;
+        starting.call(tea);
+        world.run(6_000);
+        assertThat(tea.loads).as("loads after the read has timed out").isOne();
+
+        writer.change(tea, Change.EVICT);
+        world.run(3_000);
+        writer.call(tea);
+        world.run(1_000);
+
+        assertThat(application.oldValues).isEmpty();
+        assertThat(tea.loads).isEqualTo(2);
+    }
+
     @ParameterizedTest
     @MethodSource("bugsOfTheLog")
     void a_planted_bug_is_found(Bug bug) {
