@@ -90,12 +90,8 @@ public final class RaftMember implements Settable, DynamicMembership, AutoClosea
         var tickMillis = Math.max(5, setup.settings().heartbeatMillis() / 2);
         this.thread =
                 new ReplicaThread("concord-raft", tickMillis, this::applied, this::leadershipChanged, setup.failStop());
-        this.submitter = new Submitter(
-                (command, whenDecided) -> thread.offer((member, now) -> member.propose(command, now, whenDecided)),
-                this::reportCommits,
-                peers,
-                setup.completions(),
-                observer::committed);
+        this.submitter =
+                new Submitter(this::propose, this::reportCommits, peers, setup.completions(), observer::committed);
         var host = new ReplicaHost(wire, background, thread, setup.failStop(), observer);
         var random = new SecureRandom();
         this.replica = new Replica(
@@ -295,6 +291,18 @@ public final class RaftMember implements Settable, DynamicMembership, AutoClosea
     private void applied(long index) {
         observer.applied();
         applied.advance(index);
+    }
+
+    /** Returns false if the queue is full. A member that stops is not overloaded, so the caller tries the next leader. */
+    private boolean propose(byte[] command, Consumer<ProposalOutcome> whenDecided) {
+        if (thread.offer((member, now) -> member.propose(command, now, whenDecided))) {
+            return true;
+        }
+        if (thread.takesJobs()) {
+            return false;
+        }
+        whenDecided.accept(new ProposalOutcome.NotTaken());
+        return true;
     }
 
     private void leadershipChanged(ReplicaStatus status) {

@@ -78,7 +78,11 @@ final class ReplicaThread implements AutoCloseable {
      * @return false if the job will not run: the queue is full, or the thread has stopped or is about to
      */
     boolean offer(Job job) {
-        return !stopping && failStop.reason().isEmpty() && queue.offer(job);
+        return takesJobs() && queue.offer(job);
+    }
+
+    boolean takesJobs() {
+        return !stopping && failStop.reason().isEmpty();
     }
 
     /** Queues a job of the replica itself, which must not be lost. There are few, so their number is not limited. */
@@ -140,7 +144,7 @@ final class ReplicaThread implements AutoCloseable {
         var mayHaveCommits = false;
         try {
             onApplied.accept(member.status().appliedIndex());
-            while (!stopping && failStop.reason().isEmpty()) {
+            while (takesJobs()) {
                 take(batch, mayHaveCommits ? REPORT_MILLIS : Math.max(1, ticked + tickMillis - replicaMillis()));
                 var now = replicaMillis();
                 if (batch.isEmpty() || now - moved > REPORT_MILLIS) {
@@ -182,7 +186,7 @@ final class ReplicaThread implements AutoCloseable {
     private void keepAlive() {
         var member = Objects.requireNonNull(replica, "start sets the replica");
         try {
-            while (!stopping && failStop.reason().isEmpty()) {
+            while (takesJobs()) {
                 member.keepAlive(standstillMillis());
                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(member.keepAliveMillis()));
             }
