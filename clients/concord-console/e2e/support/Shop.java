@@ -22,7 +22,7 @@ record Shop(Values values) implements ResultPolicy {
     /** Takes the name of the cache, and LOCAL or SHARED. The cache "logins" is private. */
     public static void main(String[] arguments) {
         System.setProperty("concord.client.caches.logins.contents", "private");
-        // Without a preset, createCache counts as a shared use, and the server trusts no empty search.
+        // Without this preset, the cache is also opened as shared, and evicting an unknown key clears it.
         System.setProperty("concord.client.caches.logins.preset", "local");
         try (var manager = new ConcordCachingProvider().getCacheManager(null, Shop.class.getClassLoader())) {
             var hour = new MutableConfiguration<>()

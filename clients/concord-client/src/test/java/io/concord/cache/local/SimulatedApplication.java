@@ -138,7 +138,7 @@ final class SimulatedApplication {
         this.world = world;
         this.members = new SimulatedMembers(world, formatLevel);
         members.onCommit = operation -> {
-            // The removal of a shared entry can belong to an earlier change.
+            // A request that only removes a shared entry can come from an earlier eviction.
             if (operation instanceof DataOperation.Invalidate put && put.tags().isEmpty() && !put.isOnlyEntry()) {
                 rows.stream()
                         .filter(row -> put.at().namespace().name().equals(row.cache)

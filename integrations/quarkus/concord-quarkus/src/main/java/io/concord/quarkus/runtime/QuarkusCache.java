@@ -172,7 +172,7 @@ public final class QuarkusCache extends CaffeineCacheImpl {
         try {
             return Uni.createFrom().deferred(() -> new Subscriber().afterWrite(change.get()));
         } catch (IllegalStateException noContainer) {
-            // Quarkus awaits its workers after the end of its container. With JTA, Mutiny then accepts no callback.
+            // At shutdown, tasks can outlive the CDI container. With JTA, Mutiny then throws for each callback.
             Failures.join(change.get().toCompletableFuture());
             return Uni.createFrom().voidItem();
         }
