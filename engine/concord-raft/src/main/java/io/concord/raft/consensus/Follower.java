@@ -33,10 +33,15 @@ final class Follower extends Role {
 
     @Override
     void tick() {
-        if (member.now() >= deadlineMillis
-                && member.mayLead()
-                && !member.promise().holds()) {
+        if (member.now() < deadlineMillis || member.promise().holds()) {
+            return;
+        }
+        if (member.mayLead()) {
             member.become(new Candidate(member, false));
+        } else if (member.hasVote()) {
+            // A voter with lost entries must not stay silent, or the leader gives its vote to another disk.
+            keepAlives().forEach(member.outbox()::early);
+            restartTimeout();
         }
     }
 

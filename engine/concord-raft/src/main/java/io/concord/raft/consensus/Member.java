@@ -231,14 +231,18 @@ final class Member {
         return memberships.newestIndex() > commitIndex;
     }
 
-    /**
-     * Returns whether this member may start an election. A member may do so even if an uncommitted entry in its log removes its
-     * vote: the others may need that entry, and no other member may have it (Raft thesis §4.2.2).
-     */
+    /** Returns whether this member may start an election. */
     boolean mayLead() {
-        var hasVote = counts(membership(), self.id(), self.incarnation())
+        return hasVote() && !lostEntries.exist();
+    }
+
+    /**
+     * Returns true even if an uncommitted entry in this member's log removes its vote: the others may need that entry, and no
+     * other member may have it (Raft thesis §4.2.2).
+     */
+    boolean hasVote() {
+        return counts(membership(), self.id(), self.incarnation())
                 || counts(memberships.at(commitIndex), self.id(), self.incarnation());
-        return hasVote && !lostEntries.exist();
     }
 
     boolean counts(Membership membership, String id, @Nullable UUID incarnation) {

@@ -75,6 +75,24 @@ class LostEntriesTest {
     }
 
     @Test
+    void an_old_copy_that_gets_no_messages_tells_the_leader_that_it_runs() {
+        loseWrite(lab, copied);
+        lab.hold(envelope -> envelope.message() instanceof Message.Append);
+        lab.pass(200);
+        assertThat(lab.member(copied).isVoter()).isFalse();
+        lab.hold(envelope -> envelope.to().equals(copied));
+        var sentBefore = lab.sent().size();
+
+        lab.pass(2 * Lab.SETTINGS.electionMillis());
+
+        assertThat(lab.sent().stream().skip(sentBefore))
+                .filteredOn(envelope -> envelope.from().equals(copied))
+                .isNotEmpty()
+                .allMatch(envelope -> envelope.to().equals(leader))
+                .allMatch(envelope -> envelope.message() instanceof Message.HeartbeatAnswer);
+    }
+
+    @Test
     void one_of_two_voters_catches_up_without_a_command() {
         var pair = new Lab(Lab.SETTINGS.withAutoReplace(false), "a", "b");
         var follower = pair.others(pair.elect()).get(0);
