@@ -183,12 +183,20 @@ class ComparisonTest {
     @ParameterizedTest
     @EnumSource
     void fast_hits_change_no_result_load_or_statistic(Addition addition) throws Exception {
-        assertThat(observe(true, addition))
-                .as("with -Drandom.seed=%d", SEED)
-                .containsExactlyElementsOf(observe(false, addition));
+        var fast = observe(true, addition);
+        var slow = observe(false, addition);
+
+        // A report of both lists would be cut off before their first difference.
+        assertThat(fast).hasSameSizeAs(slow);
+        for (int i = 0; i < fast.size(); i++) {
+            assertThat(fast.get(i)).as("line %d with -Drandom.seed=%d", i, SEED).isEqualTo(slow.get(i));
+        }
     }
 
-    /** Uses one instance, because the loads of several depend on the timing of their messages. */
+    /**
+     * Uses one instance, because the loads of several depend on the timing of their messages. A pause of the JVM that outlasts the
+     * lease can still add a load.
+     */
     private static List<String> observe(boolean hasFastHits, Addition addition) throws Exception {
         var manager = LoadJudge.recommended();
         var observed = new ArrayList<String>();
