@@ -9,8 +9,8 @@ import java.util.Map;
  */
 final class DiskReplacements {
     /**
-     * Election timeouts for which the disk with the vote must be silent. A running voter answers the leader, or speaks unasked
-     * after two timeouts at most. So two processes with one id do not take the vote from each other.
+     * Election timeouts for which the disk with the vote must be silent. A running voter answers the leader, or sends a vote
+     * request or a keep-alive within two timeouts. So two processes with one id do not take the vote from each other.
      */
     private static final int SILENT_ELECTIONS = 3;
 

@@ -237,8 +237,8 @@ final class Member {
     }
 
     /**
-     * Returns true even if an uncommitted entry in this member's log removes its vote: the others may need that entry, and no
-     * other member may have it (Raft thesis §4.2.2).
+     * Returns whether this member has a vote. An uncommitted entry that removes the vote does not count: the others may need that
+     * entry, and this member may have the only copy (Raft thesis §4.2.2).
      */
     boolean hasVote() {
         return counts(membership(), self.id(), self.incarnation())
